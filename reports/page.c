@@ -33,7 +33,6 @@ void page_add_link(FILE *out, const char *path) {
 static const char *const labels[] = {[PAGE_ORIGINAL] = "Original run",
                                      [PAGE_SHRUNK] = "Shrunk run",
                                      [PAGE_REFERENCE] = "Correct node",
-                                     [PAGE_CONTINUED] = "Harm",
                                      [PAGE_RULE] = "Rule example"};
 
 static const char *outcome_of(const struct report_about *a) {
@@ -100,6 +99,9 @@ static void write_summary(FILE *out, const struct page_run *run) {
     page_add_html(out, a->replay);
     if (a->replay != NULL) fputs("</code>\n", out);
     write_evidence(out, &a->violation);
+    const struct harm_line harm = violation_harm_line(&a->violation);
+    if (harm.text[0] != 0) fputs("<p>", out);
+    page_add_html(out, harm.text);
     write_block(out, "Waiting for:", a->waits);
     write_block(out, "Last log lines:", a->log_lines);
     write_block(out, "Backtrace:", a->backtrace);
@@ -127,6 +129,9 @@ static void write_violation(struct json_writer *w, const struct violation *v) {
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
         if (!e->is_detail) shown.evidence[shown.evidence_count++] = *e;
     violation_put_evidence(w, "evidence", &shown);
+    json_put_uint(w, "step", v->step);
+    json_put_uint(w, "harmStep", v->harm.kind != HARM_NONE ? v->harm.step : 0);
+    put_text(w, "harm", violation_harm_line(v).text);
     json_close(w);
 }
 
@@ -159,7 +164,6 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     static const char *const roles[] = {[PAGE_ORIGINAL] = "original",
                                         [PAGE_SHRUNK] = "shrunk",
                                         [PAGE_REFERENCE] = "reference",
-                                        [PAGE_CONTINUED] = "continued",
                                         [PAGE_RULE] = "rule"};
     json_begin_object(w, NULL);
     put_text(w, "role", roles[run->role]);

@@ -15,7 +15,6 @@ enum page_role {
     PAGE_ORIGINAL,  /* The run that the report is about. */
     PAGE_SHRUNK,    /* The shortest scenario that fails in the same way. */
     PAGE_REFERENCE, /* The same scenario, played by a correct implementation. */
-    PAGE_CONTINUED, /* The shrunk scenario of an early warning, continued until it does harm. */
     PAGE_RULE       /* Another scenario, which shows the rule that was broken. */
 };
 

@@ -129,11 +129,15 @@ still_fails() {
     fi
 }
 
+# all_checks - prints the value of --check that names every check. An early warning is then a violation, without a search for its harm.
+all_checks() { "$raftsim" list checks | cut -d ' ' -f 1 | paste -sd ,; }
+
 # search LAST CONDITION OPTION... - some finding of the seeds up to LAST meets the jq condition. The seeds run in growing batches, with
-# --keep-going and without shrinking, until one does. Its seed is then $seed, and its record is the only one in `out`.
+# --keep-going, with all checks named and without shrinking, until one does. Its seed is then $seed, and its record is the only one in `out`.
 search() {
     _last=$1 _condition=$2 _first=1
     shift 2
+    case " $* " in *" --check "*) ;; *) set -- --check "$(all_checks)" "$@" ;; esac
     while [ $_first -le "$_last" ]; do
         _end=$((2 * _first + 8 < _last ? 2 * _first + 8 : _last))
         "$raftsim" run "$@" --seeds "$_first..$_end" --keep-going --no-shrink --format json >batch.json 2>err </dev/null

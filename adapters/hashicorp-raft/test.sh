@@ -8,7 +8,7 @@ reproduces "$node" "$here"/findings/*.scn
 known_bugs 43 C12 D01 S02
 "$raftsim" replay "$here/pre-vote-after-vote.scn" --node "$node" # This legal run must give no finding.
 expect 0 'failed to receive whole snapshot' replay "$here/short-snapshot.scn" --node "$node" --trace
-expect 1 'violation monotonic' replay "$here/heartbeat-restores-vote.scn" --node "$node" --expect pass # No other check may report it first.
+expect 3 'suspect monotonic' replay "$here/heartbeat-restores-vote.scn" --node "$node" --expect pass # No other check may report it first.
 "$raftsim" replay "$here"/findings/1.1.*/ --node "$node" --expect pass # They are fixed in the pinned version.
 
 # digest OPTION... - prints the digest of a campaign that passes.
@@ -52,7 +52,7 @@ sed -e '/^monotonic\//d' -e 's/| findings[^ ]* */| /' "$known" >others.txt # The
 expect 1 '--known file: monotonic/term-decreased' run --node "$production" --known others.txt --seeds 1..1000 --no-shrink
 patch_adapter unsynced-bolt "copy/adapters/$name"
 "copy/adapters/$name/build.sh" unsynced.so --version production
-expect 1 'violation promise-durable' run --node ./unsynced.so --seeds 1..100 --profile calm --no-shrink
+expect 1 'violation promise-durable' run --node ./unsynced.so --seeds 1..100 --profile calm --check all,promise-durable --no-shrink
 
 # A scenario in which no check fires expects the correct behaviour, and names the release with the fix.
 for directory in "$here"/findings/*/; do

@@ -556,7 +556,8 @@ class Diagram {
     pen.fillStyle = ink.wrong;
     pen.fillRect(0, y, this.width, 2);
     pen.font = `600 13px ${FONT}`;
-    pen.fillText(clip(pen, `${this.run.about.check || this.run.about.outcome}: ${this.run.about.text}`, this.width - this.textLeft - 10), this.textLeft, y + 22);
+    const { check, outcome, text, violation } = this.run.about;
+    pen.fillText(clip(pen, violation.harmStep ? violation.harm : `${check || outcome}: ${text}`, this.width - this.textLeft - 10), this.textLeft, y + 22);
   }
 
   // The names of the nodes, with their state at the selected row, stay above the lanes.

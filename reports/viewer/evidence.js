@@ -29,13 +29,15 @@ const isStall = run => run.about.check === 'progress';
 
 /**
  * Returns the evidence that has a step, in time order. A panic, a breach of contract and a failure without such evidence also
- * cite the last event.
+ * cite the last event. If the run continues past an early warning, that step and its harm follow.
  * @param {Run} run @returns {Citation[]}
  */
 function citationsOf(run) {
   /** @type {{ step: number, node: number, text: string }[]} */
   const evidence = run.about.violation.evidence;
-  const items = evidence.filter(item => item.step > 0).map(item => ({ ...item, row: citedRow(run, item) }));
+  const { step: wrongStep, harmStep, harm } = run.about.violation;
+  const sequel = harmStep ? [{ step: wrongStep, node: 0, text: `The rule is broken: ${run.about.text}` }, { step: harmStep, node: 0, text: harm.replace(/ at step \d+/, '') }] : [];
+  const items = [...evidence, ...sequel].filter(item => item.step > 0).map(item => ({ ...item, row: citedRow(run, item) }));
   const lacksEnd = items.length === 0 || (['panic', 'contract'].includes(run.about.check) && items.every(item => item.step < run.step[run.lastRow]));
   if (lacksEnd && run.isBad && !isStall(run) && !run.about.check.startsWith('machine-')) {
     let row = run.lastRow;
@@ -100,6 +102,8 @@ function evidenceCard(run, citations) {
   });
   const facts = run.about.violation.evidence.filter((/** @type {{ step: number }} */ item) => !item.step)
     .map((/** @type {{ text: string }} */ item) => make('li', {}, item.text));
+  const { harm, harmStep } = run.about.violation;
+  if (harm && !harmStep) facts.push(make('li', {}, harm));
   return items.length + facts.length > 0 &&
     make('article', { id: 'evidence', class: 'whole' }, items.length > 0 && make('ol', {}, items), facts.length > 0 && make('ul', {}, facts));
 }

@@ -153,13 +153,14 @@ function headlineOf({ about, isBad }) {
 function showVerdict(run) {
   const { about, isBad } = run;
   byId('verdict').className = isBad ? 'bad' : 'good';
-  byId('outcome').textContent = about.check ? `${about.check}${about.section ? ` (${about.section})` : ''}` : about.outcome;
+  byId('outcome').textContent = about.check ? `${about.outcome.replace(/^violation |^stalled (?=progress)/, '')}${about.section ? ` (${about.section})` : ''}` : about.outcome;
   const time = run.hasTime ? `, ${run.seconds(run.lastRow)} s` : '';
-  byId('place').textContent = run.count === 0 ? '' : `at step ${run.step[run.lastRow]}${time}`;
+  byId('place').textContent = run.count === 0 ? '' :
+    about.violation.harmStep ? `at step ${about.violation.step}` : `at step ${run.step[run.lastRow]}${time}`;
   byId('sentence').textContent = headlineOf(run);
   byId('sentence').classList.toggle('long', headlineOf(run).length > 120);
   const reference = /^reference "(.*)"/m.exec(about.scenario)?.[1];
-  const example = isBad && about.role !== 'continued' && page.runs.find(other => other.about.role === 'rule');
+  const example = isBad && page.runs.find(other => other.about.role === 'rule');
   const note = about.role === 'rule' ? `This scenario illustrates the check ${page.original.about.check}. It is unrelated to the failing run.` : reference;
   byId('rule').replaceChildren(about.holds ? `Rule: ${about.holds}. ` : note ?? '',
     example ? make('button', { type: 'button', class: 'jump', onclick: () => showRun(example) }, 'See an example of the rule (not this bug)') : '');

@@ -101,7 +101,7 @@ counted shard2.json '.only_base = .only_node + 100 | .default_options.only_base 
 expect_json 0 "findings == [] and $(with new) == [] and summary.failures == 0" merge shard1.json lacked.json
 # It also fails for a signature that no shard could decide alone.
 for i in 1 2; do counted shard$i.json '.only_node = 8 | .default_options.only_node = 8 | .status = "undecided"' | grep -v '"type":"finding"' >few$i.json; done
-expect_json 1 'records("error") | any(.kind == "new-finding")' merge few1.json few2.json
+expect_json 3 'records("error") | any(.kind == "new-finding")' merge few1.json few2.json
 
 counted shard2.json '.both = -1' >malformed.json
 expect 2 'malformed.json: the member "base" is malformed' merge shard1.json malformed.json

@@ -68,7 +68,7 @@ echo "vote-once/vote-forgotten | a bug | | when install" >known
 expect 1 "needs 'install'" run --node hosted:E03 "$@" --known known --no-shrink
 
 # The shrinker prefers three voters. A finding is new here only with four or more, so it keeps them, also when `shrink` continues.
-set -- --node hosted:P03 --seed 1 --nodes 5 --profile calm
+set -- --node hosted:P03 --seed 1 --nodes 5 --profile calm --check all,promise-durable
 exits 1 run "$@" --out free
 matches free/*.scn '^cluster [123]$'
 echo "promise-durable/* | a bug | | when voters<=3" >known

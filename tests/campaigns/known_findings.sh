@@ -93,7 +93,7 @@ for shard in 1 2; do
     cp out $shard.json
 done
 expect_json 1 'records("error") | length == 1' merge 1.json 2.json
-expect 1 "new finding" check-node mutant:C01 --known list/known
+expect 3 "new finding" check-node mutant:C01 --known list/known
 printf 'commit-quorum/old-term-entry | wrong | bug.scn | when voters=1\ncommit-quorum/* | all\nundecided | full\n' >list/known
 expect 1 "old-term-entry, but without 'voters=1' (the run had " run "$@" --known list/known
 echo "vote-once/* | wrong | $root/fuzz/mutants/scenarios/C10.scn" >list/known

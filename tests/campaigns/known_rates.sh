@@ -43,24 +43,24 @@ cmp known expected || fail "the file was changed"
 set -- "$@" --seeds 1..100 --known known
 echo "commit-quorum/* | rare | | rate 10/1000 $options" >known
 excess="commit-quorum/* accepted $runs of $seeds runs, but its rate 10/1000 predicts 0.6"
-expect 1 "known:1: $excess" run "$@" --no-shrink --junit excess.xml
+expect 3 "known:1: $excess" run "$@" --no-shrink --junit excess.xml
 prints "which its rate leaves out, it accepted "
 valid_junit excess.xml
 has excess.xml '<failure type="rate"'
 command_exits 1 sh -c "$(sed -n 's/.*shrink one with: //p' err) --no-shrink"
-expect_json 1 'records("error") | map([.kind, .exit]) == [["rate", 1]]' run "$@" --no-shrink
+expect_json 3 'records("error") | map([.kind, .exit]) == [["rate", 3]]' run "$@" --no-shrink
 for shard in 1 2; do
     exits 0 run "$@" --shard $shard/2 --format json
     cp out $shard.json
 done
-expect 1 "$excess" merge 1.json 2.json
+expect 3 "$excess" merge 1.json 2.json
 prints "--node mutant:C15"
 exits 0 merge 1.json 2.json --known expected
 
 # A merge that accepts the findings itself leaves out the same runs.
 exits 1 run --node mutant:C15 --check commit-quorum --steps 300 --seeds 1..100 --keep-going --no-shrink --format json
 cp out all.json
-expect 1 "$excess" merge all.json --known known
+expect 3 "$excess" merge all.json --known known
 
 # A rate says nothing about other options.
 expect 0 "note: the rates that were measured with $options are not checked in a campaign with --nodes 3 $options" run "$@" --nodes 3

@@ -9,9 +9,9 @@ build_node endless_compaction node.so
 cp "$root/fuzz/mutants/scenarios/C01.scn" bug.scn
 set -- run --node mutant:C01 --seeds 1..1 --steps 10 --profile calm --known known
 echo 'vote-once/* | another bug | bug.scn' >known
-expect 1 "new finding" "$@"
+expect 3 "new finding" "$@"
 expect 0 "stale entry" "$@" --check vote-once
-expect 1 "--expect pass --check all,-progress" "$@" --check all,-progress
+expect 3 "--expect pass --check all,-progress" "$@" --check all,-progress
 echo 'commit-quorum/* | figure 8 | bug.scn' >known
 exits 0 "$@" --check vote-once
 is_empty err

@@ -19,7 +19,7 @@ repeats "--check promise-durable,recovery" --check promise-durable,recovery
 repeats "--check promise-durable,recovery" --check recovery --check promise-durable
 repeats "--check all,-progress" --check all,-progress
 repeats "--check all,-progress" --check -progress
-repeats "" --check all,-progress,progress
+repeats "--check all,progress" --check all,-progress,progress
 repeats "--set clients=3 --hang-after 9s" --set clients=3 --hang-after 9s
 repeats "--check all,-promise-durable" --check all,-promise-durable
 holds 'finding.check != "promise-durable"'

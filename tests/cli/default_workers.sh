@@ -27,7 +27,7 @@ if [ "$(nproc)" -gt 1 ]; then
     ends_with 130
 fi
 
-for case in 1: 0:--known-bugs; do
+for case in 3: 1:--known-bugs; do
     option=${case#*:}
     for jobs in 1 3; do
         # shellcheck disable=SC2086 # The option may be missing.

@@ -74,7 +74,7 @@ exits 1 run --node ./hang.so --hang-after 1 --out hang
 rejects 'a hang has no scenario' keep hang/*.run
 
 # A failed conformance test can be kept, too.
-exits 1 check-node hosted:E03
+exits 3 check-node hosted:E03
 matches out '^      keep: .* keep raftsim-out/check-.*\.scn$'
 expect 0 'it fails until the bug is fixed' keep "$(sed -n 's/^      keep: .* keep //p' out | head -n 1)" -o conformance.scn
 

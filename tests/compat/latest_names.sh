@@ -21,7 +21,7 @@ names() {
 for file in "$latest"/lists/*; do
     topic=${file##*/}
     # The changelog has the upgrade step for these names.
-    case $topic in json) removed='early early_stalls exemption' ;; *) removed= ;; esac
+    case $topic in json) removed='confirmed continuation early early_stalls exemption witness' ;; *) removed= ;; esac
     exits 0 list "$topic"
     names out >current
     equal "$(names "$file" | comm -23 - current | xargs)" "$removed" "the missing names of raftsim list $topic"

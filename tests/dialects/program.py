@@ -48,6 +48,8 @@ class Subject:
 class Program:
     def __init__(self, path: str) -> None:
         self.path = str(Path(path).resolve())
+        # A search names all checks, because it needs no harm of an early warning.
+        self.checks = ",".join(line.split()[0] for line in self.run("list", "checks").stdout.splitlines())
 
     def run(self, *arguments: str) -> "subprocess.CompletedProcess[str]":
         with tempfile.TemporaryDirectory() as directory:
@@ -59,7 +61,7 @@ class Program:
 
     def search(self, subject: Subject, first: int, last: int) -> tuple[Optional[Record], Record]:
         """Returns the first finding, and the summary with the notes about exemptions."""
-        result = self.simulate("run", *subject.arguments(), "--seeds", f"{first}..{last}", "--no-shrink")
+        result = self.simulate("run", *subject.arguments(), "--seeds", f"{first}..{last}", "--check", self.checks, "--no-shrink")
         records = [json.loads(line) for line in result.stdout.splitlines()]
         summary = next((r for r in records if r["type"] == "summary"), None)
         if summary is None or result.returncode not in (0, *FINDING_CODES):

@@ -21,7 +21,7 @@ expect 2 "cannot run these checks" explore --check read-quorum,leader-lease
 
 expect 1 "violation promise-durable" explore --node mutant:P01 -j 3 --out found -v
 prints "at depth 3"
-expect 1 "promise-durable" replay found/P01-explored-promise-durable.scn --expect pass
+expect 3 "suspect promise-durable" replay found/P01-explored-promise-durable.scn --expect pass
 still_fails found/P01-explored-promise-durable.scn
 still_fails found/P01-explored-promise-durable-shrunk.scn
 

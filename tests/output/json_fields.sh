@@ -18,7 +18,7 @@ collect() {
     exits "$@" --format json
     cat out >>all.json
 }
-search 60 '.signature == "promise-durable/vote-not-durable" and .witness' --node mutant:P01 --out searched
+search 60 '.signature == "promise-durable/vote-not-durable"' --node mutant:P01 --out searched
 collect 1 run --node mutant:P01 --seed "$seed"
 collect 3 run --seed 1 --until-covered 1 --sequences
 collect 0 run --seed 1 --base raft

@@ -6,12 +6,12 @@
 . "$(dirname "$0")/../lib.sh"
 require jq xmllint
 
-set -- run --node hosted:C01 --nodes 3 --check commit-quorum --seeds 1..5000
+set -- run --node hosted:C01 --nodes 3 --seeds 1..5000
 exits 1 "$@" --junit shrunk.xml
 valid_junit shrunk.xml
 xmllint --xpath 'string(//failure)' shrunk.xml >text
-for label in consequence 'usual cause' 'shrunk scenario'; do has out " $label:"; done
-sed -nE 's/^  (.*(consequence|usual cause|confirmed).*)/\1/p; s/^    +//p' out | while read -r line; do has text "$line"; done
+for label in 'harm at step' 'usual cause:' 'shrunk scenario:'; do has out " $label"; done
+sed -nE 's/^  (.*(harm at|usual cause).*)/\1/p; s/^    +//p' out | while read -r line; do has text "$line"; done
 exits 1 "$@" --format json --shard 1/1
 equal "$(xmllint --xpath 'string(//failure/@message)' shrunk.xml)" "$(query finding.text)" "the attribute"
 mv out shard.json

@@ -50,6 +50,6 @@ drop all
 crash n3
 wipe n3
 END
-expect_json 1 '.[0].outcome == "violation"' replay violated.scn --node ./template.so
+expect_json 3 '.[0].outcome == "suspect"' replay violated.scn --node ./template.so
 
 finish

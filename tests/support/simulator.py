@@ -1,13 +1,14 @@
 """Runs raftsim for one case."""
 
 import json
+import os
 import re
 import shlex
 import shutil
 import subprocess
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
@@ -61,7 +62,19 @@ def meets(finding: Record, condition: Condition) -> bool:
 
 def status_of(finding: Record) -> int:
     """Returns the exit status of a campaign with only this finding."""
-    return 3 if finding["kind"] in ("stalled", "undecided") else 1
+    return 3 if finding["kind"] in ("stalled", "suspect", "undecided") else 1
+
+
+@cache
+def name_all_checks(program: str) -> str:
+    """Returns the option that names every check. A campaign then ends at an early warning, and does not search for its harm."""
+    checks = subprocess.run([program, "list", "checks"], capture_output=True, text=True, check=True).stdout
+    return "--check " + ",".join(re.findall(r"(?m)^\S+", checks))
+
+
+def with_named_checks(options: str) -> str:
+    """Adds that option, unless the options select checks themselves."""
+    return options if re.search(r"--check (?!all|-)", options) else f"{name_all_checks(os.environ['RAFTSIM'])} {options}"
 
 
 class Simulator:
@@ -106,11 +119,12 @@ class Simulator:
         return result
 
     def findings(self, options: str, condition: Condition, last_seed: int) -> Iterator[Record]:
-        """Yields the findings of `raftsim run OPTIONS` that meet the condition. The seeds run on demand, in growing batches."""
+        """Yields the findings of `raftsim run OPTIONS` that meet the condition. The seeds run on demand, in growing batches, and
+        with all checks named."""
         first = 1
         while first <= last_seed:
             last = min(first + first // 2 + 3, last_seed)
-            result = self.json(f"run {options} --seeds {first}..{last} --keep-going --no-shrink --out search-out", None)
+            result = self.json(f"run {with_named_checks(options)} --seeds {first}..{last} --keep-going --no-shrink --out search-out", None)
             statuses = {status_of(finding) for finding in result.findings if finding["kind"] != "undecided"}
             assert result.status in ([min(statuses)] if statuses else [0, 3]), f"{result.command}: exit status {result.status}"
             yield from (finding for finding in result.findings if meets(finding, condition))
@@ -125,7 +139,7 @@ class Simulator:
     def shrink(self, options: str, condition: Condition, mean: int) -> Path:
         """Shrinks a finding that meets the condition. Returns its scenario, which must reproduce it."""
         found = self.search(options, condition, mean)
-        result = self.json(f"run {options} --seed {found['seed']}", status_of(found))
+        result = self.json(f"run {with_named_checks(options)} --seed {found['seed']}", status_of(found))
         finding = result.finding
         assert finding["signature"] == found["signature"]
         assert finding.get("scenario"), f"raftsim run {options} --seed {found['seed']} has no scenario: {result.err}"

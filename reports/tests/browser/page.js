@@ -236,7 +236,7 @@ async function readHarmlessCommit() {
   writeFileSync(file, 'title "n2 commits an old entry"\ncluster 3\nnode mutant:C01\nmode manual\nset disk manual\n\n' +
     'timeout n1\nsettle\ntimeout n2\nsettle\n\nexpect violation commit-quorum\n');
   const page = await open(report(file));
-  check(/consequence: none in this run/.test(await textOf(page, '#why')), 'a commit without a witness is called harmless');
+  check(!/harm at|could/.test(await textOf(page, '#why')), 'no harm is claimed for a commit that has had none');
   await page.locator('#runs button', { hasText: 'Correct node' }).click();
   check(!/old entry/.test(await textOf(page, 'h1')), 'the correct node does not have the violation as its headline');
   await close(page, 'harmless');

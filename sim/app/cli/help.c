@@ -13,9 +13,9 @@ static const char help_end[] =
     "\n"
     "Exit status:\n"
     "  0    passed\n"
-    "  1    a check or an expectation failed, or a node crashed or hung\n"
+    "  1    a violation or an unmet expectation, or a node crashed or hung\n"
     "  2    invalid arguments, or an unreadable or malformed input file\n"
-    "  3    the cluster stalled, or the result is incomplete or inconclusive\n"
+    "  3    a stall or a suspect, or the result is incomplete or inconclusive\n"
     "  4    nondeterminism: the same run gave two different results\n"
     "  5    internal or I/O error\n"
     "  130  interrupted\n";

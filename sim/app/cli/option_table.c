@@ -192,6 +192,7 @@ static bool add_check(const char *name, bool is_first, struct campaign *c) {
     if (strcmp(name + is_without, "all") != 0) {
         if (!check_find(name + is_without, &check)) return false;
         bits = check_bit(check);
+        if (!is_without) c->named |= bits;
     }
     if (is_without && is_first) *enabled = CHECK_ALL;
     *enabled = is_without ? *enabled & ~bits : *enabled | bits;

@@ -89,18 +89,12 @@ const char *explanation_message_design(enum message_id message) {
         find(PART_DESIGN, (struct topic){"", message_table[message].check, message, VARIANT_NONE}));
 }
 
-bool explanation_assumes_design(enum message_id message) {
-    return message_table[message].class == CLASS_EARLY_WARNING &&
-           message_table[message].basis == BASIS_USUAL;
-}
-
 const char *explanation_of_class(enum message_id message) {
+    if (message_needs_harm(message))
+        return "this is an early warning, whose rule assumes the usual design of Raft";
     switch (message_table[message].class) {
     case CLASS_EARLY_WARNING:
-        return explanation_assumes_design(message)
-                   ? "this is an early warning, whose rule assumes the usual design of Raft"
-                   : "this is an early warning: no client may have been harmed yet, but the rule "
-                     "assumes no design";
+        return "no client may have been harmed yet, but the rule assumes no design";
     case CLASS_AVAILABILITY:
         return "this rule protects availability or speed; Raft is safe without it";
     case CLASS_RETIRED: return "this version no longer has that rule, but files may still name it";

@@ -62,8 +62,6 @@ const char *explanation_cause_name(const struct violation *v);
 const char *explanation_design(enum variant_id variant);
 /* The same for a design in which all steps with that message are safe. */
 const char *explanation_message_design(enum message_id message);
-/* True for an early warning that an unusual but safe Raft may get. */
-bool explanation_assumes_design(enum message_id message);
 /* Returns what the class of the message means, or NULL if its text says that. */
 const char *explanation_of_class(enum message_id message);
 

@@ -32,8 +32,8 @@ void advice_print_evidence(enum wording wording, const struct violation *v, bool
         evidence_add_packet(&t, e);
         if (t.length > 0) advice_print_line(wording, "      ", line);
     }
-    const struct consequence_lines lines = violation_consequence(v);
-    for (uint32_t i = 0; i < lines.count; i++) advice_print_line(wording, "  ", lines.texts[i]);
+    const struct harm_line harm = violation_harm_line(v);
+    if (harm.text[0] != 0) advice_print_line(wording, "  ", harm.text);
 }
 
 const char *advice_cause(const struct violation *v) {
@@ -99,9 +99,9 @@ static const char *safe_design(const struct violation *v) {
     return explanation_message_design(v->message);
 }
 
-/* Most findings are bugs, so an option without its condition would talk users out of them. */
+/* Most findings are bugs, so an option without its condition would talk users out of them. A suspect always has one. */
 void advice_add_way_out(struct text *t, const struct violation *v) {
-    if (v->confirmation == CONFIRMED) return;
+    if (v->harm.kind != HARM_NONE) return;
     if (v->is_final) text_add(t, "whatever is ignored, the final requests must succeed");
     else if (explanation_design(v->variant) != NULL)
         text_add(t, "if %s, run with --ignore %s" VARIANT_SEPARATOR "%s",
@@ -110,11 +110,14 @@ void advice_add_way_out(struct text *t, const struct violation *v) {
     else if (safe_design(v) != NULL)
         text_add(t, "if %s, run with --ignore %s", safe_design(v),
                  message_signature(v->message).text);
-    else if (v->message == MESSAGE_TOO_FEW_COPIES && v->witness == WITNESS_NONE &&
+    else if (v->message == MESSAGE_TOO_FEW_COPIES && v->needs_harm && v->election.winner == 0 &&
              advice_cause(v) == NULL)
         text_add(t,
                  "if your design commits with fewer copies, which overlap every election quorum, "
                  "declare its quorum sizes in commit_quorum, or run with --ignore %s",
+                 message_signature(v->message).text);
+    else if (violation_is_unproved(v))
+        text_add(t, "if your design makes this step safe, run with --ignore %s",
                  message_signature(v->message).text);
 }
 
@@ -128,24 +131,20 @@ void advice_print_way_out(enum wording wording, const char *label, const struct 
 /* Nobody needs to be told why something matters that clients notice, such as an outage. */
 static bool is_noticed_by_clients(enum message_id message) {
     const struct check *check = &check_table[message_table[message].check];
-    if (explanation_assumes_design(message)) return false;
+    if (message_needs_harm(message)) return false;
     return check->group == CHECK_GROUP_CLIENT ||
            ((check->traits & NEEDS_TIMING) && !message_has(message, IS_MINOR));
 }
 
-/* A consequence says more than the class of the message, and a safe design has its own note. */
+/* A harm says more than the class of the message, and a safe design has its own note. */
 static void print_class(const struct advice_context *advice, const struct violation *v) {
-    const bool is_lab = advice->wording == WORDING_LAB;
-    const bool names_harm = v->witness > WITNESS_NONE;
     const char *note = explanation_of_class(v->message);
-    if (explanation_design(v->variant) != NULL || names_harm || note == NULL ||
-        is_noticed_by_clients(v->message))
-        return;
-    output_line(stdout, "  note: ", note);
-    if (!explanation_assumes_design(v->message) || is_lab) return;
+    if (v->harm.kind != HARM_NONE || note == NULL || is_noticed_by_clients(v->message)) return;
+    if (explanation_design(v->variant) == NULL) output_line(stdout, "  note: ", note);
+    if (!violation_is_unproved(v) || advice->wording == WORDING_LAB) return;
     if (advice->with_paper != NULL)
-        output_line(stdout, "  to look for real harm, run: ", advice->with_paper);
-    else puts("  to look for real harm, run a campaign with --check paper");
+        output_line(stdout, "  to search further, run: ", advice->with_paper);
+    else puts("  to search further, run a campaign");
 }
 
 void advice_print_cause(const struct advice_context *advice, const struct violation *v) {

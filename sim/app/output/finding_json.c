@@ -26,6 +26,7 @@ void finding_put_signature(struct json_writer *w, const struct outcome *f) {
     else json_put_string(w, "fields", NULL);
     if (f != NULL) violation_put_evidence(w, "evidence", outcome_violation(f));
     else json_put_string(w, "evidence", NULL);
+    if (f != NULL) violation_put_harm(w, outcome_violation(f));
 }
 
 void finding_put_node_output(struct json_writer *w, const char *backtrace, const char *log_lines) {
@@ -68,20 +69,11 @@ static void put_known(struct json_writer *w, const struct finding *f) {
     json_put_string(w, "known_line", known.line[0] != 0 ? known.line : NULL);
 }
 
-static void put_confirmation(struct json_writer *w, const struct finding *f) {
-    if (f->shrunk.failure == NULL) return;
-    const struct violation *v = &f->shrunk.failure->violation;
-    if (v->confirmation == CONFIRMATION_UNTRIED) return;
-    json_put_bool(w, "confirmed", v->confirmation == CONFIRMED);
-    json_put_string(w, "harm", v->confirmation == CONFIRMED ? v->harm : NULL);
-    json_put_string(w, "continuation", f->shrunk.continuation);
-}
-
 void finding_print_json(const struct finding *f) {
     const struct violation *v = &f->outcome.result.violation;
     struct outcome_text text = outcome_describe(&f->outcome);
     struct json_writer w = json_begin_line(stdout, "finding");
-    json_put_string(&w, "kind", outcome_kind_name(f->outcome.kind));
+    json_put_string(&w, "kind", outcome_verdict(&f->outcome));
     json_put_string(&w, "check", outcome_name(&f->outcome));
     finding_put_signature(&w, &f->outcome);
     json_put_string(&w, "section", v->is_found ? check_table[v->check].section : NULL);
@@ -92,10 +84,8 @@ void finding_print_json(const struct finding *f) {
     json_put_uint(&w, "nodes", f->outcome.nodes);
     json_put_uint(&w, "step", f->outcome.result.steps);
     json_put_digest(&w, "digest", f->outcome.result.digest);
-    if (v->witness != WITNESS_UNKNOWN) json_put_bool(&w, "witness", v->witness != WITNESS_NONE);
     if (f->outcome.kind == OUTCOME_ABORTED || f->outcome.kind == OUTCOME_HUNG)
         put_crash(&w, &f->outcome);
-    put_confirmation(&w, f);
     put_original(&w, &f->outcome);
     put_known(&w, f);
     if (finding_nondeterminism(f) != NULL) nondeterminism_put(&w, finding_nondeterminism(f));

@@ -260,7 +260,8 @@ static void print_original_run(FILE *out, const struct finding *f, enum wording 
         !is_repeated(f->description.waits_for, outcome_describe(&f->outcome).message))
         advice_print_lines(wording, "waits for", f->description.waits_for);
     if (f->options->is_verbose) advice_print_lines(wording, "state", f->description.state);
-    if (!is_shrunk && f->shrunk.text != NULL) print_actions(f->shrunk.text);
+    if (!is_shrunk && f->shrunk.text != NULL && !f->options->no_shrink)
+        print_actions(f->shrunk.text);
 }
 
 /* Shrinking may have renumbered the nodes since. */

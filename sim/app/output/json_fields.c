@@ -8,7 +8,8 @@ struct field {
 };
 
 static const struct field finding_rows[] = {
-    {"kind", "`violation`, `stalled`, `undecided`, `aborted`, `hung` or `nondeterminism`"},
+    {"kind",
+     "`violation`, `suspect`, `stalled`, `undecided`, `aborted`, `hung` or `nondeterminism`"},
     {"check, section", "the check that fired, and its section"},
     {"signature", "the signature without its variant"},
     {"variant", "its variant, or `null`. Findings are grouped by both"},
@@ -25,11 +26,10 @@ static const struct field finding_rows[] = {
     {"seed, nodes, step, digest", "the run, and where it ended"},
     {"profile", "the kind of run that the seed has in a campaign, or `null`"},
     {"cause", "a short name of the cause that the facts of this run select, or null"},
-    {"witness", "for a commit, a read or a vote: whether some node could be elected and do harm, "
-                "which the last item of `evidence` then names"},
-    {"confirmed, harm, continuation",
-     "for a shrunk scenario with a witness: whether a continued run had a wrong outcome; if so, "
-     "that outcome, and the text of its scenario"},
+    {"harm, harm_signature",
+     "for an early warning: the text and the signature of the violation, crash or stall that has "
+     "followed it in the finding's scenario, or `null`"},
+    {"searched_runs, searched_steps", "for an early warning: the work of the search for that harm"},
     {"waits_for, state",
      "the unmet conditions of a stall, and the state of each node, as lists of sentences"},
     {"backtrace", "the lines of the backtrace of a panic or a crash, if it has one"},
@@ -292,7 +292,7 @@ static const struct field summary_rows[] = {
 
 static const struct field scenario_rows[] = {
     {"file, outcome", "the scenario, and `held` (passed), `unmet`, `impossible`, `violation`, "
-                      "`undecided`, `aborted`, `hung` or `skipped`; after a skip, `needs` names "
+                      "`suspect`, `stalled` after an early warning, `undecided`, `aborted`, `hung` or `skipped`; after a skip, `needs` names "
                       "the missing capability or the unmet assumption"},
     {"seeds, seed", "the number of seeds that were run, and the last one"},
     {"steps, time_us, seconds, node",
@@ -304,6 +304,7 @@ static const struct field scenario_rows[] = {
      "for a kept test: the seeds that have passed in its campaign, and the case that its own runs "
      "have not given its rule"},
     {"nondeterminism", "after a failure whose repetition differed: as for a finding"},
+    {"harm, harm_signature, searched_runs, searched_steps", "for an early warning: as for a finding"},
     {"check, signature, variant, fields, evidence, cause",
      "after a failure: as for a finding; `null` if it is only an unmet expectation"},
     {0},
@@ -330,6 +331,7 @@ static const struct field situation_rows[] = {
     {"needs, hint",
      "the reason of a skip; for the first failure, the likely mistake of the adapter"},
     {"known", "the reason of the entry of `--known` that accepts the failure"},
+    {"harm, harm_signature, searched_runs, searched_steps", "for an early warning: as for a finding"},
     {"signature, variant, fields, evidence",
      "as for a finding; `null` without a violation, crash or hang"},
     {0},
@@ -349,6 +351,7 @@ static const struct field known_bug_rows[] = {
      "`HERE` (reproduced), `not here` (not reproduced) or `cannot be told` (inconclusive)"},
     {"reason", "the violation, or why the result is inconclusive"},
     {"known", "the reason of the entry of `--known` that accepts the failure"},
+    {"harm, harm_signature, searched_runs, searched_steps", "for an early warning: as for a finding"},
     {"signature, variant, fields, evidence",
      "as for a finding; `null` without a violation, crash or hang"},
     {"found", "the reports of the bug, each with `system`, `year` and `address`"},

@@ -45,6 +45,7 @@ static void end_case(struct junit *j) { fputs("</testcase>\n", j->cases); }
 struct case_failure {
     bool is_error;
     const char *type, *message;
+    const struct violation *unproved;  /* Its verdict begins the message; may be NULL. */
     const char *place;                 /* The line before the message; NULL: none. */
     const char *again;                 /* The command that repeats it; NULL: none. */
     const struct violation *violation; /* Its evidence follows the message; may be NULL. */
@@ -79,6 +80,7 @@ static void add_failure(struct junit *j, const struct case_failure *f) {
     fprintf(j->cases, "\n   <%s type=\"", element);
     write_escaped(j->cases, f->type);
     fputs("\" message=\"", j->cases);
+    if (f->unproved != NULL) fprintf(j->cases, "%s: ", violation_verdict(f->unproved));
     write_escaped(j->cases, f->message);
     fputs("\">", j->cases);
     if (f->place != NULL) write_escaped(j->cases, f->place);
@@ -160,6 +162,11 @@ static bool is_of_check(const struct outcome *outcome) {
     return outcome->kind == OUTCOME_VIOLATED || outcome->kind == OUTCOME_STALLED;
 }
 
+static const struct violation *unproved_of(const struct outcome *outcome) {
+    const struct violation *v = outcome_violation(outcome);
+    return violation_is_unproved(v) ? v : NULL;
+}
+
 /* The text describes the shrunk run, as the terminal does. The attributes describe the original run. */
 static void add_finding(struct junit *j, const struct finding *f) {
     const struct signature *shrunk = f->shrunk.failure;
@@ -174,6 +181,7 @@ static void add_finding(struct junit *j, const struct finding *f) {
                 &(struct case_failure){.is_error = !is_of_check(&f->outcome),
                                        .type = outcome_name(&f->outcome),
                                        .message = text.message,
+                                       .unproved = unproved_of(&f->outcome),
                                        .place = shrunk != NULL ? NULL : place,
                                        .shrunk_message = shrunk != NULL ? shrunk->sentence : NULL,
                                        .scenario = f->shrunk.text,
@@ -219,6 +227,7 @@ void junit_add_merged(struct junit *j, const struct merged_finding *f, const cha
     add_failure(j, &(struct case_failure){.is_error = !is_of_check(&f->outcome),
                                           .type = outcome_name(&f->outcome),
                                           .message = f->text != NULL ? f->text : f->signature,
+                                          .unproved = unproved_of(&f->outcome),
                                           .scenario = f->scenario,
                                           .unmet = unmet,
                                           .again = f->again});

@@ -203,22 +203,20 @@ static bool name_files(const struct session *s, const struct outcome *outcome,
 }
 
 static void shrink_counterexample(const struct session *s, const char *path, struct finding *f) {
-    char command[OUTPUT_COMMAND_MAX];
     struct shrink_input reduction = {.impl = s->impl,
                                      .reference = shrink_reference_for(s->impl),
                                      .enabled = s->simulator.enabled,
+                                     .named = s->options->campaign.named,
+                                     .harm = HARM_IS_SOUGHT,
+                                     .further = &s->options->campaign,
                                      .scenario = &s->start,
                                      .seed = 1,
                                      .budget = SHRINK_BUDGET,
                                      .workers = s->options->shrink_workers};
-    const bool is_shrunk = shrink_and_save(&reduction, path, &f->shrunk) && f->shrunk.text != NULL;
-    if (is_shrunk) finding_set(&f->scenario, path);
-    struct text again = text_begin(command, sizeof command);
-    shrink_add_command(&again, s->options->program, is_shrunk ? path : f->saved_run, path);
-    if (f->shrunk.is_cut_short) finding_set(&f->shrink_again, command);
+    finding_shrink(f, &reduction, path);
 }
 
-static void report_failure(struct session *s, enum explore_end end) {
+static void report_failure(struct session *s, enum explore_end end, struct outcome *out) {
     static struct failure_scenarios files;
     static struct finding f;
     char *text = NULL;
@@ -226,6 +224,7 @@ static void report_failure(struct session *s, enum explore_end end) {
     snprintf(f.origin, sizeof f.origin, "found by the model checker at depth %u",
              s->explorer.depth + 1);
     f.outcome = counterexample_finding(&s->explorer, &s->place, &s->crash);
+    violation_name(&f.outcome.result.violation, s->options->campaign.named);
     if (end == EXPLORE_VIOLATED) describe_cluster(s->simulator.cluster, &f.description);
     f.description.waits_for[0] = 0;
     struct store_error error;
@@ -239,6 +238,7 @@ static void report_failure(struct session *s, enum explore_end end) {
     const bool has_hung = f.outcome.kind == OUTCOME_HUNG;
     if (is_saved && !has_hung) shrink_counterexample(s, files.shrunk_path, &f);
     if (f.shrunk.text == NULL) f.shrunk.text = text;
+    *out = f.outcome;
     finding_print(&f);
     finding_free(&f);
     free(text);
@@ -293,8 +293,9 @@ static enum exit_code explore(struct session *s) {
     crash_keep(NULL);
     double seconds = s->explorer.seconds = clock_seconds() - s->begin;
     progress_line_clear(&s->line);
-    verdict_add_exploration(&s->verdict, end);
-    if (s->verdict.counts.failed > 0) report_failure(s, end);
+    static struct outcome failure;
+    if (end == EXPLORE_VIOLATED || end == EXPLORE_DIED) report_failure(s, end, &failure);
+    verdict_add_exploration(&s->verdict, end, &failure);
     const bool is_saved = save_search(s, end);
     code = results_end_without_counts(o, &s->verdict);
     if (!o->is_quiet) print_summary(s, end, seconds);

@@ -181,6 +181,7 @@ struct violation violation_make(enum message_id message, uint64_t step,
     const struct violation_message *m = &message_table[message];
     struct violation v = {.is_found = true, .check = m->check, .message = message, .step = step};
     v.blamed = (uint32_t)fields->node;
+    v.needs_harm = message_needs_harm(message);
     char line[VIOLATION_TEXT_SIZE];
     struct rendering r = {fields, &v, text_begin(line, sizeof line), 0};
     const char *wording = choose_wording(&r, m->template),
@@ -355,25 +356,37 @@ static void put_unless_zero(struct json_writer *w, const char *key, uint64_t val
     else json_put_string(w, key, NULL);
 }
 
-/* Most real bugs are not confirmed, so a continuation without harm proves nothing. */
-struct consequence_lines violation_consequence(const struct violation *v) {
-    struct consequence_lines lines = {.count = v->witness != WITNESS_UNKNOWN};
-    struct text t = text_begin(lines.texts[0], sizeof lines.texts[0]);
-    const bool is_fact = v->witness == WITNESS_NONE || v->confirmation == CONFIRMED ||
-                         message_table[v->message].class == CLASS_OUTCOME;
-    text_add(&t, "%sconsequence: %s", is_fact ? "" : "unconfirmed ", v->consequence);
-    if (v->confirmation != CONFIRMED) return lines;
-    t = text_begin(lines.texts[lines.count++], sizeof lines.texts[0]);
-    text_add(&t, "confirmed: in a continued run, %s", v->harm);
-    return lines;
+const char *violation_verdict(const struct violation *v) {
+    if (!violation_is_unproved(v)) return "violation";
+    return v->harm.kind == HARM_STALL ? "stalled" : "suspect";
 }
 
-static void put_consequence(struct json_writer *w, const char *line) {
-    json_begin_object(w, NULL);
-    json_put_string(w, "step", NULL);
-    json_put_string(w, "node", NULL);
-    json_put_string(w, "text", line);
-    json_close(w);
+struct harm_line violation_harm_line(const struct violation *v) {
+    const struct harm *h = &v->harm;
+    struct harm_line line;
+    struct text t = text_begin(line.text, sizeof line.text);
+    if (h->kind != HARM_NONE) {
+        text_add(&t, h->kind == HARM_STALL ? "stall" : "harm");
+        if (h->step != 0) text_add(&t, " at step %llu", (unsigned long long)h->step);
+        else text_add(&t, " in the finding's scenario");
+        text_add(&t, ": %s", h->text);
+    } else if (violation_is_unproved(v) && h->searched_runs > 0) {
+        text_add(&t, "no harm was seen in a search of %llu run%s and %llu steps",
+                 (unsigned long long)h->searched_runs, h->searched_runs == 1 ? "" : "s",
+                 (unsigned long long)h->searched_steps);
+    } else if (violation_is_unproved(v)) {
+        text_add(&t, "no harm was seen in this run, and no others were searched");
+    }
+    return line;
+}
+
+void violation_put_harm(struct json_writer *w, const struct violation *v) {
+    const struct harm *h = &v->harm;
+    if (!v->is_found || !message_needs_harm(v->message)) return;
+    json_put_string(w, "harm", h->kind != HARM_NONE ? h->text : NULL);
+    json_put_string(w, "harm_signature", h->kind != HARM_NONE ? h->signature : NULL);
+    json_put_uint(w, "searched_runs", h->searched_runs);
+    json_put_uint(w, "searched_steps", h->searched_steps);
 }
 
 void violation_put_evidence(struct json_writer *w, const char *key, const struct violation *v) {
@@ -387,7 +400,5 @@ void violation_put_evidence(struct json_writer *w, const char *key, const struct
         if (e->operation.node != 0) kv_put_operation(w, "operation", &e->operation);
         json_close(w);
     }
-    const struct consequence_lines lines = violation_consequence(v);
-    for (uint32_t i = 0; i < lines.count; i++) put_consequence(w, lines.texts[i]);
     json_close(w);
 }

@@ -135,7 +135,9 @@ enum message_trait {
     MAY_BE_BLOCKED = 16,  /* A blocked call can take the place of its variant. */
     CITES_REQUEST = 32,   /* Its evidence includes the packet that the last reply has answered. */
     LACKS_SYNC = 64,      /* A probe of the sender lacks what a packet has promised. */
-    HAS_SUCCESSOR = 128   /* Its witness is a node that has been elected, or was asked to be. */
+    HAS_SUCCESSOR = 128,  /* Its witness is a node that has been elected, or was asked to be. */
+    /* The rule is about availability, but sees no outage and no broken promise, so it is only an early warning. */
+    WARNS_EARLY = 256
 };
 
 struct violation_message {
@@ -163,6 +165,13 @@ enum message_id message_next(enum message_id message);
 
 static inline bool message_has(enum message_id message, uint32_t any_trait) {
     return (message_table[message].traits & any_trait) != 0;
+}
+
+/* Such a rule assumes a design, and has seen no harm. Its violation is a suspect until a run shows one. */
+static inline bool message_needs_harm(enum message_id message) {
+    const struct violation_message *m = &message_table[message];
+    return m->basis == BASIS_USUAL &&
+           (m->class == CLASS_EARLY_WARNING || (m->traits & WARNS_EARLY));
 }
 
 /* Such a rule judges the decoded messages of an executable, and means nothing for other nodes. */
@@ -212,24 +221,21 @@ struct evidence {
     struct kv_operation operation; /* The one that the text states, unless its node is 0. */
 };
 
-/* A witness is a node that could be elected in the step of a violation, and would then do harm. A later
- * value makes a more convincing report. */
-enum witness_kind {
-    WITNESS_UNKNOWN, /* The message has no witnesses, or the nodes reveal too little. */
-    WITNESS_NONE,
-    WITNESS_OF_ENTRY, /* It would erase a committed entry, but no command. */
-    WITNESS_OF_HARM   /* It would erase a command, make a read stale, or be a second leader. */
-};
-
-/* The election of a witness. */
+/* A witness is a node that could be elected in the step of an early warning, and would then do harm. That is only
+ * a prediction, so no report states it. The search for the harm holds this election. */
 struct witness_election {
     uint64_t voters; /* Bit i: node i. */
-    uint8_t winner;
-    uint8_t rival; /* The other leader of that term; 0: there is none. */
+    uint8_t winner;  /* 0: there is no witness. */
+    uint8_t rival;   /* The other leader of that term; 0: there is none. */
 };
 
-/* The result of a run that continues with that election (sim/search/shrink/confirm/confirmation.h). */
-enum confirmation { CONFIRMATION_UNTRIED, CONFIRMATION_FAILED, CONFIRMED };
+/* What has followed an early warning in a run that continued past it. A later kind is worse. */
+struct harm {
+    enum { HARM_NONE, HARM_STALL, HARM_VIOLATION } kind;
+    uint64_t step; /* 0: the warning that preceded it was that of another run. */
+    char signature[160], text[VIOLATION_TEXT_SIZE];
+    uint64_t searched_runs, searched_steps; /* The work of the search for it; 0: there was none. */
+};
 
 struct violation {
     bool is_found;
@@ -250,12 +256,10 @@ struct violation {
     /* It rests on a status of that node and step, which was taken while a task waited; 0: on none. */
     uint64_t half_done_step;
     uint32_t half_done_node;
-    uint64_t clues; /* A set of enum clue (clue.h). */
-    enum witness_kind witness;
-    char consequence[EVIDENCE_TEXT_SIZE]; /* The witness in words; empty for WITNESS_UNKNOWN. */
+    uint64_t clues;  /* A set of enum clue (clue.h). */
+    bool needs_harm; /* message_needs_harm(), unless the user has named the check. */
     struct witness_election election;
-    enum confirmation confirmation;
-    char harm[VIOLATION_TEXT_SIZE]; /* CONFIRMED: the wrong outcome of the continued run. */
+    struct harm harm;
     uint32_t evidence_count;
     struct evidence evidence[EVIDENCE_MAX]; /* In the order of the steps; those without one last. */
 };
@@ -274,12 +278,22 @@ void evidence_add_line(struct text *t, const struct evidence *e);
 /* Adds "packet from n2, sent in step N: LABEL", or nothing if the item has no packet. */
 void evidence_add_packet(struct text *t, const struct evidence *e);
 
-/* The lines that follow the evidence. They state a consequence as a fact only if it is confirmed. */
-struct consequence_lines {
-    uint32_t count;
-    char texts[2][VIOLATION_TEXT_SIZE + 64];
+/* The user has named these checks, so their violations stand without a harm. */
+static inline void violation_name(struct violation *v, check_set named) {
+    if (named & check_bit(v->check)) v->needs_harm = false;
+}
+/* True for an early warning that no violation is known to follow. A stall may. */
+static inline bool violation_is_unproved(const struct violation *v) {
+    return v->is_found && v->needs_harm && v->harm.kind != HARM_VIOLATION;
+}
+/* Returns "violation", "suspect" or, if a stall has followed an early warning, "stalled". */
+const char *violation_verdict(const struct violation *v);
+
+/* The line that follows the evidence: the harm, or how long raftsim has looked for one. It may be empty. */
+struct harm_line {
+    char text[VIOLATION_TEXT_SIZE + 256];
 };
-struct consequence_lines violation_consequence(const struct violation *v);
+struct harm_line violation_harm_line(const struct violation *v);
 
 /* Returns what a stalled cluster is waiting for, or NULL if the violation is not a stall. */
 const char *violation_waiting_for(const struct violation *v);
@@ -300,7 +314,9 @@ void violation_put_fields(struct json_writer *w, const char *key, const struct v
 /* Writes the nodes among the fields as an array. */
 void violation_put_nodes(struct json_writer *w, const char *key, const struct violation *v);
 /* Writes the evidence as an array of objects. An unknown step or node is null. An item
- * with a packet has its label. The lines of the consequence come last. */
+ * with a packet has its label. */
 void violation_put_evidence(struct json_writer *w, const char *key, const struct violation *v);
+/* Writes the members that describe the harm of an early warning, and nothing for other violations. */
+void violation_put_harm(struct json_writer *w, const struct violation *v);
 
 #endif

@@ -109,6 +109,11 @@ void checks_await(struct checks *k, enum check_id check) {
     k->found.postponing = ~check_bit(check);
 }
 
+void checks_pass_warning(struct checks *k, struct passed_warning *out) {
+    k->found.passed = out;
+    out->violation.is_found = false;
+}
+
 /* The checks are reset before their cluster is, so they learn about its nodes only now. */
 static void attach(struct checks *k, const struct cluster *c) {
     k->found.step = c->steps;
@@ -148,6 +153,9 @@ void checks_observe(struct checks *k, const struct cluster *c, const struct step
     }
     dispatch_record(k, c, record);
     if (k->found.pending.is_found) findings_settle(&k->found);
+    const struct passed_warning *passed = k->found.passed;
+    if (passed != NULL && passed->violation.is_found && passed->violation.step == c->steps)
+        findings_end_warning(&k->found, &c->circumstances);
     if (k->found.undecided != NULL) dispatch_resume(k);
     if (k->found.violation.is_found) half_done_find(k, &k->found.violation);
     if (k->found.violation.is_found) last_step_describe(k, record, &k->found.violation);
@@ -206,7 +214,10 @@ void checks_stalled(struct checks *k, const struct cluster *c, const struct stal
     attach(k, c);
     const char *limit = k->found.undecided;
     k->found.undecided = NULL;
-    if (k->found.skips_stages) k->found.ignored.count = 0; /* Clients must be served. */
+    if (k->found.skips_stages) { /* Clients must be served. */
+        k->found.ignored.count = 0;
+        k->found.passed = NULL;
+    }
     count_case(k, CASE_LIVENESS_PHASE);
     check_goal_stalled(k, c, stall);
     findings_settle(&k->found);

@@ -43,6 +43,40 @@ void findings_report_minor(struct findings *f) {
     if (slot != NULL) *slot = f->minor;
 }
 
+/* ---- runs that continue past an early warning ---- */
+
+static bool has_passed(const struct findings *f) {
+    return f->passed != NULL && f->passed->violation.is_found;
+}
+
+static bool passes(const struct findings *f, enum message_id message) {
+    if (has_passed(f)) return message_table[message].basis == BASIS_USUAL;
+    return f->passed != NULL && message_needs_harm(message) &&
+           (f->enabled & check_bit(message_table[message].check));
+}
+
+/* It is the warning that would have ended the run. */
+static void keep_warning(struct findings *f, const struct violation *v) {
+    struct violation *first = &f->passed->violation;
+    if (!message_needs_harm(v->message) || !(f->enabled & check_bit(v->check))) return;
+    if (!first->is_found || (first->step == v->step && is_graver(v->message, first->message)))
+        *first = *v;
+    f->skips_stages = true;
+}
+
+void findings_end_warning(struct findings *f, const struct circumstances *run) {
+    struct violation *warning = &f->passed->violation;
+    f->passed->circumstances = circumstances_of(run, warning);
+    if (f->violation.is_found && is_graver(f->violation.message, warning->message))
+        warning->is_found = false;
+}
+
+/* ---- ignored violations ---- */
+
+bool findings_ignore(const struct findings *f, enum message_id message, enum variant_id variant) {
+    return ignored_covers(&f->ignored, message, variant) || passes(f, message);
+}
+
 static void pass_over(struct findings *f, enum message_id message) {
     const struct violation_message *m = &message_table[message];
     if (!(f->enabled >> m->check & 1)) return;
@@ -54,7 +88,9 @@ static void pass_over(struct findings *f, enum message_id message) {
     }
     /* The rules of the paper rest on nothing else but the configurations, which node.h prescribes. */
     const bool is_basis = m->check == CHECK_CONFIGURATION && (f->observables & SEES_STATUS);
-    if (ignored_is_outside_paper(&f->ignored, message) && !is_basis) return;
+    const bool is_of_design = ignored_is_outside_paper(&f->ignored, message) ||
+                              (has_passed(f) && m->basis == BASIS_USUAL);
+    if (is_of_design && !is_basis) return;
     if (f->lost_track == NULL) f->is_lost_on_request = true;
     findings_lose_track(f,
                         "an ignored warning, which a node of node.h can pass only with --level 3");
@@ -62,8 +98,9 @@ static void pass_over(struct findings *f, enum message_id message) {
 
 void findings_settle(struct findings *f) {
     if (!f->pending.is_found) return;
-    const bool is_ignored = ignored_has(&f->ignored, &f->pending);
+    const bool is_ignored = findings_ignore(f, f->pending.message, f->pending.variant);
     struct violation *slot = is_ignored ? NULL : claim_slot(f, f->pending.message);
+    if (is_ignored && !ignored_has(&f->ignored, &f->pending)) keep_warning(f, &f->pending);
     if (is_ignored) pass_over(f, f->pending.message);
     if (slot != NULL) *slot = f->pending;
     f->pending.is_found = false;
@@ -75,7 +112,7 @@ static struct violation *begin_report(struct findings *f, enum message_id messag
     assert(case_count_of(&f->cases, message) > 0);
 #endif
     findings_settle(f);
-    bool may_be_ignored = f->ignored.count > 0 && ignored_allows(message);
+    bool may_be_ignored = (f->ignored.count > 0 || f->passed != NULL) && ignored_allows(message);
     f->latest = may_be_ignored ? &f->pending : claim_slot(f, message);
     return f->latest;
 }

@@ -5,6 +5,7 @@
 #include "base/common/case_counts.h"
 #include "base/common/ignored.h"
 #include "base/common/violation.h"
+#include "cluster/world/circumstances.h"
 
 /* Most checks depend only on the stepping node, the entry tree, the committed chain and the leaders.
  * The others declare it, because the same step may then pass or fail depending on other nodes. */
@@ -12,6 +13,12 @@ enum check_reach {
     REACH_NODE,            /* No check has read another node. */
     REACH_PROJECTIONS = 1, /* A check has read checks_save_projection() of other nodes. */
     REACH_PARTS = 3 /* A check has read more, or has changed what is known of another node. */
+};
+
+/* The first early warning of a run that continues past it, to show its harm. */
+struct passed_warning {
+    struct violation violation;
+    struct circumstances circumstances;
 };
 
 struct findings {
@@ -30,6 +37,8 @@ struct findings {
     bool skips_stages;          /* The liveness phase has only its final requests left. */
     bool has_ignored_harm;      /* An ignored violation was an outcome. */
     struct ignored ignored;
+    /* Unless it is NULL, an early warning goes here, and from then on only the rules that assume no design apply. */
+    struct passed_warning *passed;
     struct case_counts cases;
     struct violation violation;
     struct violation postponed; /* The first violation of a postponing check. */
@@ -55,11 +64,17 @@ __attribute__((cold)) void findings_report(struct findings *f, enum message_id m
 /* Records the pending violation, unless it is ignored. It is called before the result of a step is read. */
 __attribute__((cold)) void findings_settle(struct findings *f);
 
+/* True if such a violation would not end the run. */
+bool findings_ignore(const struct findings *f, enum message_id message, enum variant_id variant);
 /* True if the last check_fail() of this step was of that check, and is ignored. */
 static inline bool findings_ignore_latest(const struct findings *f, enum check_id check) {
     return f->pending.is_found && f->pending.check == check &&
-           ignored_has(&f->ignored, &f->pending);
+           findings_ignore(f, f->pending.message, f->pending.variant);
 }
+
+/* Ends the step in which the run has passed its early warning. */
+__attribute__((cold)) void findings_end_warning(struct findings *f,
+                                                const struct circumstances *run);
 
 /* The run has met no other violation, so the minor one counts. */
 __attribute__((cold)) void findings_report_minor(struct findings *f);

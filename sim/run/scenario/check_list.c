@@ -5,14 +5,18 @@
 #include "base/common/violation.h"
 #include "setup.h"
 
+static check_set read_lines(const struct scenario *s, enum form form) {
+    check_set set = 0;
+    for (size_t i = 0; i < s->statement_count; i++)
+        if (s->statements[i].form == form) set |= check_bit(s->statements[i].word - 1u);
+    return set;
+}
+
+check_set check_list_named(const struct scenario *s) { return read_lines(s, FORM_CHECK); }
+
 check_set check_list_read(const struct scenario *s) {
-    check_set named = 0, left_out = 0;
-    for (size_t i = 0; i < s->statement_count; i++) {
-        const struct statement *line = &s->statements[i];
-        if (line->form == FORM_CHECK) named |= check_bit(line->word - 1u);
-        if (line->form == FORM_CHECK_NOT) left_out |= check_bit(line->word - 1u);
-    }
-    return (named != 0 ? named : CHECK_ALL) & ~left_out;
+    const check_set named = check_list_named(s);
+    return (named != 0 ? named : CHECK_ALL) & ~read_lines(s, FORM_CHECK_NOT);
 }
 
 /* The shorter of two lists: the enabled checks, or the disabled ones. A blank line behind the

@@ -8,6 +8,8 @@
 
 /* Bit i: check i is enabled. */
 check_set check_list_read(const struct scenario *s);
+/* Those of the lines `check NAME`. */
+check_set check_list_named(const struct scenario *s);
 /* Adds the lines that leave these checks; none for all of them. */
 void check_list_add(struct scenario *s, check_set enabled);
 /* Inserts a line `ignore` for the violation at the top. Returns false if it cannot be ignored. */

@@ -275,10 +275,17 @@ static bool is_of_later_statement(const struct commenter *n, size_t position,
     return false;
 }
 
+/* The last statement has the violation, unless the run has continued to its harm. */
+static size_t find_failing(const struct commenter *n, const struct violation *v) {
+    for (size_t i = 0; v->harm.kind != HARM_NONE && n->spans != NULL && i < n->statement; i++)
+        if (v->step <= n->spans[i].last) return i;
+    return n->statement;
+}
+
 static void add_cited_steps(const struct commenter *n, size_t position, const struct violation *v,
                             struct text *out) {
     const struct step_span *span = &n->spans[position];
-    const uint64_t failing = position == n->statement ? v->step : 0;
+    const uint64_t failing = position == find_failing(n, v) ? v->step : 0;
     uint64_t steps[EVIDENCE_MAX];
     uint32_t count = 0;
     bool follows_step = false;
@@ -305,7 +312,13 @@ void commenter_cite(struct commenter *n, const struct violation *v) {
         extend_comment(n, i, words);
     }
     struct text t = text_begin(words, sizeof words);
-    text_add(&t, "fails at step %llu", (ull)v->step);
+    text_add(&t, "%s at step %llu", v->harm.kind != HARM_NONE ? "breaks the rule" : "fails",
+             (ull)v->step);
+    extend_comment(n, find_failing(n, v), words);
+    if (v->harm.kind == HARM_NONE) return;
+    t = text_begin(words, sizeof words);
+    text_add(&t, "%s at step %llu", v->harm.kind == HARM_STALL ? "stall" : "harm",
+             (ull)v->harm.step);
     extend_comment(n, n->statement, words);
 }
 

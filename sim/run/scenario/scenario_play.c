@@ -413,6 +413,7 @@ static void begin(struct player *p) {
     bool is_known_bug = scenario_find(p->scenario, FORM_FOUND) != NULL;
     if (expects_death(p) || is_known_bug) listed |= check_bit(CHECK_PANIC);
     checks_reset(sim->checks, sim->enabled & listed, config);
+    if (sim->warning != NULL) checks_pass_warning(sim->checks, sim->warning);
     const struct operation_names names = player_operation_names(p);
     checks_use_names(sim->checks, &names);
     uint32_t awaited = awaited_check(p);

@@ -307,6 +307,11 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     run_history_add(&t->run, c, p);
     if (repeats_plan(t, c, p)) return;
     if (c->steps < t->from || (t->until != 0 && c->steps > t->until)) return;
+    if (t->is_resumed) {
+        t->is_resumed = false;
+        begin(t, c);
+        return;
+    }
     if (!is_about(t, c, p->action)) return;
     bool is_first = !t->has_begun;
     if (is_first) begin(t, c);

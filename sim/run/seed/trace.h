@@ -53,6 +53,7 @@ struct trace {
     struct observer observer; /* First: the observer is the trace. */
     enum trace_format format;
     uint64_t from;           /* Nothing is written before that step. */
+    bool is_resumed;         /* Another trace has ended with the first action of that step. */
     uint64_t until;          /* Nothing is written after that step; 0: no limit. */
     node_set nodes;          /* Only these nodes and their actions; 0: all. */
     bool has_logs;           /* The log of a node is shown whenever it changes. */

@@ -6,12 +6,15 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/common/violation.h"
+
 /* An empty table is all zeros. */
 struct finding_table {
     size_t count;
     struct finding_row {
         char *signature; /* Owned, like the other texts. */
         uint64_t findings, first_seed;
+        struct harm harm; /* The result of the one search for the harm of an early warning. */
         /* For a summary, these describe the first finding. Each may be NULL. */
         char *message, *cause;
         char *again;    /* The command that reproduces it. */

@@ -12,6 +12,8 @@
 #include "base/os/shared_memory.h"
 #include "check/describe/log_history.h"
 #include "crash_trap.h"
+#include "run/scenario/check_list.h"
+#include "run/scenario/kept/kept_test.h"
 #include "run/scenario/node_table.h"
 #include "run/scenario/requirement.h"
 #include "slice.h"
@@ -19,6 +21,7 @@
 struct job job_of_seed(const struct campaign *c, uint64_t seed, struct choice_list *record) {
     struct job job = {.impl = c->impl,
                       .enabled = c->enabled,
+                      .named = c->named,
                       .first = seed,
                       .last = seed,
                       .hang_seconds = c->hang_seconds,
@@ -46,6 +49,7 @@ static void run_choices(const struct job *job, struct simulator *s, struct obser
     if (job->campaign != NULL) slice_run_after(job->campaign, s, &(uint64_t){0});
     s->cluster->observer = observer;
     run_execute(s, &job->config, &choices, &out->outcome.result);
+    violation_name(&out->outcome.result.violation, job->named);
     out->has_failed = out->has_finding = outcome_classify(&out->outcome);
 }
 
@@ -60,6 +64,14 @@ static void expect_violation(const struct job *job, struct play_result *play) {
         play->outcome = PLAY_UNMET;
         snprintf(play->text, sizeof play->text, "every check held");
     }
+}
+
+/* `expect no violation` is about all checks, unless the line `kept` names one. */
+static check_set expected_checks(const struct job *job) {
+    enum check_id check;
+    if (job->verdict != JOB_AS_WRITTEN) return job->verdict == JOB_VIOLATED ? check_bit(job->check) : 0;
+    if (scenario_find_subject(job->scenario, &check)) return check_bit(check);
+    return scenario_is_regression_test(job->scenario) ? CHECK_ALL : 0;
 }
 
 static struct player player;
@@ -220,6 +232,7 @@ static void play_seeds(const struct job *job, struct simulator *s, struct observ
         out->seed++;
         play_seed(job, s, out);
     }
+    violation_name(&out->play.violation, job->named | check_list_named(job->scenario) | expected_checks(job));
     describe_play(s, out);
 }
 
@@ -232,6 +245,7 @@ void job_run_in_child(const struct job *job, struct job_result *out) {
     struct observer *observer = job->observer;
     supervisor_simulator_new(
         &s, job->impl, is_scenario && job->enabled == 0 ? CHECK_ALL : job->enabled, &out->place);
+    if (job->passes_warning) s.warning = &out->warning;
     if (job->trace != NULL) {
         trace = *job->trace;
         if (is_scenario) trace.names = (struct operation_names){job_name_of, job->scenario};

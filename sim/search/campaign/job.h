@@ -19,6 +19,8 @@ enum job_verdict {
 struct job {
     const struct node_impl *impl;
     check_set enabled;    /* Checks. For a scenario, 0 means all. */
+    check_set named;      /* As in struct campaign. A scenario may name more. */
+    bool passes_warning;  /* The runs continue past their first early warning. */
     uint64_t first, last; /* Seeds, both included. */
     uint32_t hang_seconds;
     bool is_quiet;    /* Discards the output of nodes, because an earlier job has printed it. */
@@ -79,6 +81,7 @@ struct job_result {
      * an expected one. */
     bool has_finding;
     struct outcome outcome;         /* The end of the last run, even if that has passed. */
+    struct passed_warning warning;  /* That of a job with `passes_warning`. */
     struct description description; /* The nodes after a failure, or an expected violation. */
 
     /* These describe a scenario. */

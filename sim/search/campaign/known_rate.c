@@ -8,6 +8,7 @@
 
 #include "base/common/encoding/text_file.h"
 #include "base/common/store.h"
+#include "pattern.h"
 
 /* ---- the sample ---- */
 
@@ -110,12 +111,11 @@ bool known_rate_is_surprising(const struct known_entry *entry) {
     return entry->rate.seeds > 0 && entry->rate.runs == 0 && entry->count > 0;
 }
 
-static enum exit_code exit_code_of_pattern(const char *pattern) {
-    const char *const unreached[] = {check_table[CHECK_PROGRESS].name,
-                                     outcome_kind_name(OUTCOME_UNDECIDED)};
-    for (size_t i = 0; i < sizeof unreached / sizeof unreached[0]; i++)
-        if (strncmp(pattern, unreached[i], strlen(unreached[i])) == 0) return EXIT_UNREACHED;
-    return EXIT_VIOLATED;
+/* The entries of a merge have only their names. */
+static enum exit_code exit_code_of_entry(const struct known_entry *entry) {
+    char pattern[KNOWN_LINE_MAX];
+    snprintf(pattern, sizeof pattern, "%.*s", (int)strcspn(entry->name, " "), entry->name);
+    return pattern_exit_code(pattern);
 }
 
 void known_rate_report(const struct known_list *list, const struct known_entry *entry,
@@ -132,7 +132,7 @@ void known_rate_report(const struct known_list *list, const struct known_entry *
     }
     const struct known_rate observed = observed_rate(entry, sample);
     verdict_add(
-        v, exit_code_of_pattern(entry->name), "rate",
+        v, exit_code_of_entry(entry), "rate",
         "%s%s accepted %" PRIu64 " of %" PRIu64 " runs, but its rate %" PRIu64 "/%" PRIu64
         " predicts %.1f; a new bug may hide behind it. %s",
         place, entry->name, observed.runs, observed.seeds, entry->rate.runs, entry->rate.seeds,

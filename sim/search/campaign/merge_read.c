@@ -46,6 +46,9 @@ static bool read_kind(struct json_object *record, struct outcome *out) {
         is_known = strcmp(kind, outcome_kind_name(out->kind)) == 0;
     }
     struct violation *v = &out->result.violation;
+    v->needs_harm = kind != NULL && check != NULL && strcmp(kind, "suspect") == 0;
+    if (v->needs_harm) out->kind = OUTCOME_VIOLATED;
+    is_known |= v->needs_harm;
     if (is_known) v->is_found = check_find(check, &v->check);
     is_known = is_known && strcmp(check, outcome_name(out)) == 0;
     return is_known && json_number(json_member(record, "seed"), &out->seed);

@@ -107,9 +107,33 @@ void signature_put(struct json_writer *w, const char *signature) {
     json_put_string(w, "variant", signature[length] != 0 ? signature + length + 1 : NULL);
 }
 
-enum exit_code exit_code_of(enum outcome_kind kind) {
-    switch (kind) {
+const char *outcome_verdict(const struct outcome *outcome) {
+    return outcome->kind == OUTCOME_VIOLATED ? violation_verdict(&outcome->result.violation)
+                                             : outcome_kind_name(outcome->kind);
+}
+
+/* A breach of an interface harms no client, and a hang cannot be shrunk. */
+struct harm outcome_as_harm(const struct outcome *outcome) {
+    const struct violation *v = &outcome->result.violation;
+    const struct violation_message *m = &message_table[v->message];
+    struct harm harm = {.step = outcome->result.steps};
+    char signature[OUTCOME_SIGNATURE_MAX];
+    if (outcome->kind == OUTCOME_ABORTED ||
+        (outcome->kind == OUTCOME_VIOLATED && m->basis == BASIS_PAPER &&
+         m->class != CLASS_INTERFACE))
+        harm.kind = HARM_VIOLATION;
+    else if (outcome->kind == OUTCOME_STALLED && !message_has(v->message, IS_MINOR))
+        harm.kind = HARM_STALL;
+    outcome_signature(outcome, signature);
+    struct text t = text_begin(harm.signature, sizeof harm.signature);
+    text_add(&t, "%s", signature);
+    return harm;
+}
+
+enum exit_code exit_code_of(const struct outcome *outcome) {
+    switch (outcome->kind) {
     case OUTCOME_VIOLATED:
+        return violation_is_unproved(&outcome->result.violation) ? EXIT_UNREACHED : EXIT_VIOLATED;
     case OUTCOME_ABORTED:
     case OUTCOME_HUNG: return EXIT_VIOLATED;
     case OUTCOME_STALLED:

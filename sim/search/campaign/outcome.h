@@ -72,7 +72,11 @@ void outcome_diverge(struct outcome *first, bool has_failed, const struct outcom
 /* Returns false unless the finding is a divergence in which a run failed. `out` gets that failure. */
 bool outcome_original(const struct outcome *outcome, struct outcome *out);
 
-enum exit_code exit_code_of(enum outcome_kind kind);
+enum exit_code exit_code_of(const struct outcome *outcome);
+/* Returns the name of its kind, but for an early warning that of violation_verdict(). */
+const char *outcome_verdict(const struct outcome *outcome);
+/* Returns the harm that the failure is if it follows an early warning. The caller adds its text. */
+struct harm outcome_as_harm(const struct outcome *outcome);
 const char *outcome_kind_name(enum outcome_kind kind);
 /* Returns the name of the check that fired, or else the name of the kind. */
 const char *outcome_name(const struct outcome *outcome);

@@ -128,6 +128,17 @@ bool pattern_is_about_safety(const char *pattern) {
     return glob(pattern, strcspn(pattern, "/"), outcome_kind_name(OUTCOME_ABORTED));
 }
 
+enum exit_code pattern_exit_code(const char *pattern) {
+    const check_set check = pattern_check(pattern);
+    if (check == check_bit(CHECK_PROGRESS) ||
+        strcmp(pattern, outcome_kind_name(OUTCOME_UNDECIDED)) == 0)
+        return EXIT_UNREACHED;
+    if (check == 0 || strchr(pattern, '/') == NULL) return EXIT_VIOLATED;
+    for (unsigned i = 0; i < MESSAGE_COUNT; i++)
+        if (matches_message(pattern, i) && !message_needs_harm(i)) return EXIT_VIOLATED;
+    return EXIT_UNREACHED;
+}
+
 /* The kind of a panic may have further parts, such as the function in which a server has exited. */
 static bool matches_fewer_parts(const char *pattern, const char *signature) {
     static const char panic[] = "panic/panicked/";

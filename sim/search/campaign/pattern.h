@@ -3,6 +3,7 @@
 #define PATTERN_H
 
 #include "base/common/violation.h"
+#include "base/os/exit_code.h"
 
 /* Returns the reason why a file may not have the pattern, or NULL if it is valid. */
 const char *pattern_problem(const char *pattern);
@@ -14,5 +15,7 @@ check_set pattern_check(const char *pattern);
 bool pattern_is_ignorable(const char *pattern);
 /* True if the valid pattern matches a crash, or a violation that is not about progress or availability. */
 bool pattern_is_about_safety(const char *pattern);
+/* Returns the worst exit code of a finding that the pattern or signature matches, if no harm has been shown. */
+enum exit_code pattern_exit_code(const char *pattern);
 
 #endif

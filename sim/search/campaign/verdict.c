@@ -100,7 +100,7 @@ void verdict_add_failure(struct verdict *v, enum exit_code code) {
 }
 
 void verdict_add_outcome(struct verdict *v, const struct outcome *outcome) {
-    verdict_add_failure(v, exit_code_of(outcome->kind));
+    verdict_add_failure(v, exit_code_of(outcome));
 }
 
 void verdict_add_abort(struct verdict *v, const char *purpose) {
@@ -123,7 +123,7 @@ uint64_t verdict_count_errors(const struct verdict *v) {
 void verdict_add_other_cause(struct verdict *v, const struct known_list *list,
                              const struct known_entry *entry, const struct outcome *outcome,
                              const char *shown_by) {
-    verdict_add(v, exit_code_of(outcome->kind), "known-conditions",
+    verdict_add(v, exit_code_of(outcome), "known-conditions",
                 "%s:%u: new finding: seed %" PRIu64
                 " meets the conditions of %s, but its shrunk run does not: see %s",
                 list->path, entry->line, outcome->seed, entry->name,

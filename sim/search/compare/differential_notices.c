@@ -5,6 +5,7 @@
 
 #include "base/os/terminal/output.h"
 #include "benchmark_notices.h"
+#include "search/campaign/pattern.h"
 
 void differential_add_answer(struct text *t, const char *before, const struct compared *row) {
     static const char *const verbs[] = {[ANSWER_FAILS] = "also fails",
@@ -60,7 +61,7 @@ void differential_add_notices(const struct differential *d, const struct campaig
         struct text t = text_begin(evidence, sizeof evidence);
         const struct decision decision = row->decision;
         const enum exit_code code =
-            decision.status == DIFF_NEW ? exit_code_of(row->kind) : EXIT_PASSED;
+            decision.status == DIFF_NEW ? pattern_exit_code(row->signature) : EXIT_PASSED;
         add_evidence(&t, row);
         if (decision.is_more_frequent)
             verdict_add(v, code, "more-frequent", "an old bug has become more frequent: %s",

@@ -216,7 +216,11 @@ static void show(struct comparer *c, size_t index) {
     progress_line_clear(&c->findings->line);
     row->decision = differential_decide(d, row);
     row->is_shown = true;
-    show_example(c->findings, example_of(c, index));
+    struct finding *example = example_of(c, index);
+    run_findings_seek_harm(c->findings, example, true);
+    /* The base has answered for the scenario without the harm. */
+    if (example->outcome.result.violation.harm.kind != HARM_NONE) row->answer = ANSWER_NONE;
+    show_example(c->findings, example);
     report_first_violation(c, index);
 }
 

@@ -209,7 +209,6 @@ static void handle_finding(struct fuzzing *f, struct fuzz_finding *found, const 
     outcome_signature(&found->outcome, signature);
     struct known_entry *entry = known_find(&f->known, &found->outcome);
     bool is_new = count_failure(f, signature, entry) && f->groups.count <= SIGNATURES_MAX;
-    if (entry == NULL) verdict_add_outcome(f->verdict, &found->outcome);
     if (entry == NULL && !f->options->campaign.keep_going) stop_fuzzers(f);
     if (is_new) progress_line_clear(&f->line);
     if (is_new && !fuzz_finding_report(found, f->options, f->printer->finding)) {
@@ -218,6 +217,7 @@ static void handle_finding(struct fuzzing *f, struct fuzz_finding *found, const 
     } else if (f->is_stopping || !corpus_remove_copies(f->corpus, path)) {
         unlink(path);
     }
+    if (entry == NULL) verdict_add_outcome(f->verdict, &found->outcome);
 }
 
 /* True if the replay has ended in a known finding, but the target's run in a signature that no entry has. */

@@ -122,6 +122,7 @@ static struct campaign campaign_of(const struct common_options *o, const struct 
     }
     c.after = (struct seed_list){0};
     c.enabled = check_bit(check_of(s)) | (o->campaign.enabled & check_bit(CHECK_PANIC));
+    c.named = c.enabled;
     c.ignored = claim->result.judged.ignored;
     c.keep_going = c.stops_at_hang = true;
     if (config.observe != OBSERVE_ALL) override(&c, "observe", config.observe);
@@ -181,7 +182,7 @@ static void take_failure(void *context, const struct campaign *c, const struct o
         s->found++;
     }
     if (!is_explained)
-        verdict_add(s->findings.verdict, exit_code_of(outcome->kind), "kept-test",
+        verdict_add(s->findings.verdict, exit_code_of(outcome), "kept-test",
                     "the campaign of the kept tests has found another failure, %s, at seed %" PRIu64
                     "; fix it, or accept it with --known",
                     signature, outcome->seed);
@@ -235,7 +236,7 @@ bool kept_search_run(const struct common_options *o, struct kept_claim *claims, 
         for (size_t i = first; i < count; i++) {
             const struct campaign own = campaign_of(o, &claims[i]);
             if (!have_same_runs(&own, &s.options.campaign)) continue;
-            s.options.campaign.enabled |= own.enabled;
+            s.options.campaign.named = s.options.campaign.enabled |= own.enabled;
             group[s.count++] = &claims[i];
         }
         is_done = search(&s, printer, verdict);

@@ -13,6 +13,7 @@
 #include "run/scenario/file_list.h"
 #include "run/scenario/scenario_file.h"
 #include "search/campaign/claims/notes.h"
+#include "search/campaign/pattern.h"
 #include "search/compare/benchmark_notices.h"
 #include "search/conformance/diagnosis.h"
 #include "search/triage/benchmark_file.h"
@@ -44,6 +45,10 @@ static const struct known_entry *accept_known(struct node_check *c, const struct
     return entry;
 }
 
+static enum exit_code code_of(const struct job_result *r) {
+    return violation_is_unproved(&r->outcome.result.violation) ? EXIT_UNREACHED : EXIT_VIOLATED;
+}
+
 /* Passed tests are not printed, and those of a slow node take a minute in all. */
 static void show_progress(struct node_check *c) {
     const struct verdict_counts *n = &c->verdict.counts;
@@ -62,7 +67,7 @@ static bool add_test(void *context, struct node_test *test) {
         has_failed && test->difference == NULL ? accept_known(c, &test->result) : NULL;
     v->counts.passed += test->verdict == NODE_TEST_PASSED;
     v->counts.skipped += test->verdict == NODE_TEST_UNSUPPORTED;
-    if (has_failed && known == NULL) verdict_add_failure(v, EXIT_VIOLATED);
+    if (has_failed && known == NULL) verdict_add_failure(v, code_of(&test->result));
     if (has_failed && known == NULL && v->counts.failed == 1 && !diagnosis_add_hint(test))
         return false;
     c->ignored_harm += test->result.ignored_harm;
@@ -186,7 +191,7 @@ static bool add_bug(void *context, size_t index, const struct job_result *played
     if (!known_bug_has_failed(r))
         ++*(r->verdict == BUG_INCONCLUSIVE ? &c->verdict.counts.skipped
                                            : &c->verdict.counts.passed);
-    else if (known == NULL) verdict_add_failure(&c->verdict, EXIT_VIOLATED);
+    else if (known == NULL) verdict_add_failure(&c->verdict, code_of(&r->played));
     c->bugs[r->verdict]++;
     series->has_run |= r->missing == NULL;
     progress_line_clear(&c->progress);
@@ -241,17 +246,12 @@ static void show_trial(void *line, const char *text) {
     if (progress_line_is_due(line)) progress_line_show(line, "%s", text);
 }
 
-static enum exit_code code_of_failure(const char *signature) {
-    const char *stall = check_table[CHECK_PROGRESS].name;
-    return strncmp(signature, stall, strlen(stall)) == 0 ? EXIT_UNREACHED : EXIT_VIOLATED;
-}
-
 /* Only a flag that the node does not declare excuses a failure. */
 static void add_own_failures(struct node_check *c, const struct proposal *p) {
     struct verdict *v = &c->verdict;
     const struct finding_table *seeds = &p->bare.findings;
     for (size_t i = 0; i < seeds->count; i++)
-        verdict_add(v, code_of_failure(seeds->rows[i].signature), "own-failure",
+        verdict_add(v, pattern_exit_code(seeds->rows[i].signature), "own-failure",
                     "the node fails with %s; 'raftsim run' shows such a finding",
                     seeds->rows[i].signature);
     for (size_t i = 0; i < p->bare.tests.count; i++)
@@ -259,7 +259,7 @@ static void add_own_failures(struct node_check *c, const struct proposal *p) {
                     p->bare.tests.rows[i].signature);
     for (const struct flag_result *r = p->results; r < p->results + p->count; r++)
         if (r->answer == FLAG_FAILS && host_flag_is_in(r->flag, node_facts(c->node.impl)->written))
-            verdict_add(v, code_of_failure(r->failure), "own-failure",
+            verdict_add(v, pattern_exit_code(r->failure), "own-failure",
                         "the node declares %s, and fails with it: %s", r->flag->name, r->failure);
 }
 

@@ -22,18 +22,18 @@ void verdict_add_initial_state(struct verdict *v, enum initial_state_outcome out
                     path != NULL ? path : "start");
 }
 
-void verdict_add_exploration(struct verdict *v, enum explore_end end) {
+void verdict_add_exploration(struct verdict *v, enum explore_end end, const struct outcome *failure) {
     switch (end) {
     case EXPLORE_COMPLETE:
     case EXPLORE_DEPTH: return;
+    case EXPLORE_VIOLATED:
+    case EXPLORE_DIED: verdict_add_outcome(v, failure); return;
     case EXPLORE_TIME:
     case EXPLORE_MEMORY:
     case EXPLORE_UNDECIDED:
         verdict_add(v, EXIT_UNREACHED, "inconclusive", "the search has not reached every state");
         return;
     case EXPLORE_INTERRUPTED: verdict_add_abort(v, "explore"); return;
-    case EXPLORE_VIOLATED:
-    case EXPLORE_DIED: verdict_add_failure(v, EXIT_VIOLATED); return;
     }
 }
 

@@ -16,6 +16,7 @@
 #include "search/campaign/claims/notes.h"
 #include "search/triage/node_choice.h"
 #include "search/triage/repetition.h"
+#include "search/triage/scenario_harm.h"
 
 /* All files of the command line that could be read. */
 struct scenario_replay {
@@ -53,6 +54,7 @@ static const struct node_impl *make_job(const struct scenario_replay *session, c
                         .verdict = session->own->verdict,
                         .check = session->own->check,
                         .enabled = o->campaign.enabled,
+                        .named = o->campaign.named,
                         .observe = o->observe,
                         .ignored = &o->campaign.ignored,
                         .is_unforked = o->no_fork,
@@ -130,7 +132,8 @@ static void read_files(struct scenario_replay *s) {
 static enum exit_code code_of(const struct job_result *failure) {
     if (failure->has_died) return EXIT_VIOLATED;
     bool is_undecided = failure->play.outcome == PLAY_UNDECIDED;
-    return is_undecided || job_has_stalled(failure) ? EXIT_UNREACHED : EXIT_VIOLATED;
+    if (failure->play.outcome == PLAY_VIOLATED) return exit_code_of(&failure->outcome);
+    return is_undecided ? EXIT_UNREACHED : EXIT_VIOLATED;
 }
 
 /* Returns the assumption of the scenario that explains its failure or makes its pass meaningless, or
@@ -235,13 +238,31 @@ static void conclude(struct scenario_replay *s, struct scenario_report report) {
     verdict_free(&verdict);
 }
 
-static void on_finished(void *context, size_t job, const struct batch_result *result) {
+/* The trace has ended at the early warning. */
+static void trace_harm(struct scenario_replay *s, const struct job *job,
+                       const struct job_result *failure) {
+    static struct job_result end;
+    struct job past = scenario_harm_job(job, failure->seed);
+    past.trace = &s->tracing.trace;
+    s->tracing.trace.is_resumed = s->tracing.ring == NULL;
+    if (s->tracing.trace.is_resumed) s->tracing.trace.from = failure->play.steps;
+    job_run(&past, &end);
+}
+
+static void on_finished(void *context, size_t job, const struct batch_result *played) {
+    static struct job_result failure;
     struct scenario_replay *s = context;
     const struct common_options *o = s->options;
+    struct batch_result copy = *played, *result = &copy;
     struct scenario_report report = report_of(s, &s->jobs[job], result);
     const char *assumption = unmet_assumption(o, report.job, result->failure);
-    if (assumption == NULL && result->failure != NULL)
+    if (assumption == NULL && result->failure != NULL) {
+        failure = *played->failure;
+        result->failure = &failure;
+        if (scenario_harm_add(report.job, &failure) && o->has_trace)
+            trace_harm(s, report.job, &failure);
         repetition_of_scenario(o, &s->tracing, &report);
+    }
     if (o->has_trace) tracing_end(&s->tracing, o);
     if (assumption != NULL) report_skip(s, report.path, report.job, assumption);
     else if (!kept_search_is_needed(o, report.job, result)) conclude(s, report);

@@ -127,11 +127,11 @@ bool shrink_driver_run(const struct shrink_input *input,
     if (state == SUBPROCESS_FAILED) return false;
     bool has_stopped = out->is_late || out->is_interrupted || out->state->has_failure;
     out->has_died = state != SUBPROCESS_DONE;
-    out->is_cut_short = !input->is_recorded_only && has_stopped && !out->state->is_complete;
+    out->is_cut_short =
+        !input->is_recorded_only && !input->is_unshrunk && has_stopped && !out->state->is_complete;
     if (out->is_cut_short && out->state->draft_version != 0) take_draft(out->state);
     if (out->is_cut_short && out->state->version != 0) note_cut(out, input);
     take_text(out);
-    if (out->state->continuation[0] != 0) out->continuation = out->state->continuation;
     return true;
 }
 
@@ -160,6 +160,7 @@ struct job shrink_input_job(const struct shrink_input *input) {
                         .first = input->seed,
                         .last = input->seed,
                         .enabled = input->enabled,
+                        .named = input->named,
                         .hang_seconds = CAMPAIGN_HANG_SECONDS,
                         .is_quiet = true};
 }

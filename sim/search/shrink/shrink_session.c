@@ -35,14 +35,14 @@ void session_publish(struct session *a, const struct scenario *s, struct source 
     if (out != NULL) fputs(text, out);
     free(text);
     if (out == NULL) return;
-    if (source.steps != 0)
+    if (source.steps != 0 && a->later_origin[0] == 0)
         fprintf(out,
                 "# Shrunk from another run: the settings of seed %" PRIu64
                 ", %u steps, and random seed %" PRIu64 ".\n",
                 a->input->seed, source.steps, source.seed);
-    else if (a->input == &a->later_input)
-        fprintf(out, "# Shrunk from seed %" PRIu64 ", in which this finding has a witness.\n",
-                a->input->seed);
+    else if (a->later_origin[0] != 0)
+        fprintf(out, "# Shrunk from another run, which has shown the harm: %s.\n",
+                source.steps != 0 ? "one with the same settings" : a->later_origin);
     bool is_written = fflush(out) == 0 && !ferror(out);
     long size = ftell(out);
     fclose(out);
@@ -50,6 +50,10 @@ void session_publish(struct session *a, const struct scenario *s, struct source 
     if (!is_written || size <= 0) return;
     state->sizes[next % 2] = (size_t)size;
     state->failures[next % 2] = failure != NULL ? *failure : (struct signature){0};
+    struct violation *v = &state->failures[next % 2].violation;
+    v->harm.searched_runs = state->harm.searched_runs;
+    v->harm.searched_steps = state->harm.searched_steps;
+    violation_name(v, a->input->named);
     if (failure != NULL) state->descriptions[next % 2] = a->shrinker.description;
     state->is_of_other_run[next % 2] = source.steps != 0 || a->input == &a->later_input;
     state->length = shrink_length(s);

@@ -11,7 +11,7 @@
 struct shrink_input {
     const struct node_impl *impl;
     const struct node_impl *reference; /* A correct implementation, or NULL (pass_order.h). */
-    check_set enabled;                 /* Checks. */
+    check_set enabled, named;          /* As in struct campaign. */
     /* A failure that these entries do not accept never shrinks into one that they do; may be NULL. */
     const struct known_list *known;
     struct cluster_config config;
@@ -21,15 +21,21 @@ struct shrink_input {
     char title[96];      /* The title for a recorded run. */
     char signature[160]; /* That of the violation, if it is known. It saves time for a stall. */
     /* Unless this is NULL, the run is that of its `seed`, and the scenario may come from another run with
-     * the same signature but perhaps another cause: one that shrinks better (short_runs.h), or that has
-     * a witness (witness_seeds.h). */
+     * the same signature but perhaps another cause: one that shrinks better (short_runs.h). */
     const struct campaign *campaign;
-    uint32_t seconds;      /* The time limit; 0: none. */
-    uint64_t budget;       /* The limit of work (trial.h); 0: none. */
-    uint32_t workers;      /* 0: cpu_count(). */
-    uint32_t hang_seconds; /* The limit of one step; 0: the default. */
+    /* What happens if the input fails with an early warning (harm_search.h). */
+    enum {
+        HARM_IS_DROPPED, /* The result ends at the warning. */
+        HARM_IS_KEPT, /* If the input is a scenario that continues to a harm, the result does too. */
+        HARM_IS_SOUGHT /* Unless its check is named, other runs are tried as well. */
+    } harm;
+    const struct campaign *further; /* That search draws its seeds from it; may be NULL. */
+    uint32_t seconds;               /* The time limit; 0: none. */
+    uint64_t budget;                /* The limit of work (trial.h); 0: none. */
+    uint32_t workers;               /* 0: cpu_count(). */
+    uint32_t hang_seconds;          /* The limit of one step; 0: the default. */
     bool keeps_options;    /* The scenario has the same options of the node as the input. */
-    bool confirms_witness; /* The result is continued (confirmation.h). */
+    bool is_unshrunk;      /* The only result is the recording of a harm, if one is found. */
     bool is_recorded_only; /* The run is recorded, and not shrunk; it need not fail. */
     bool is_verified;      /* That recording is replayed, to set `export_fault`. */
     bool is_explained;     /* The recording gets comments at its key events. */
@@ -53,7 +59,8 @@ struct shrink_state {
     _Atomic bool is_confirming; /* The best scenario is being replayed to confirm its stall. */
     bool is_stall;             /* The failure is a stall, and not only shown by a liveness phase. */
     _Atomic bool is_searching; /* The replays are those of short_runs.h. */
-    _Atomic bool is_continuing;  /* They are those of confirmation.h. */
+    _Atomic bool is_continuing;  /* They are those of harm_search.h. */
+    struct harm harm;            /* Its step and text are those of the recording. */
     size_t length_first, length; /* Statements of the input or its recording, and now. */
     size_t cost;                 /* The rank of the text; see session_cost(). */
     bool has_failure;
@@ -66,7 +73,6 @@ struct shrink_state {
     struct signature failures[2];
     struct description descriptions[2]; /* Valid if that failure is found. */
     bool is_of_other_run[2];
-    char continuation[SHRINK_TEXT_MAX / 16]; /* Empty unless the last failure is confirmed. */
     char texts[2][SHRINK_TEXT_MAX];
     /* A better scenario that awaits its confirmation is drafts[draft_version % 2]; 0: there is none. */
     _Atomic uint32_t draft_version;

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/common/store.h"
+#include "base/os/interrupt.h"
+#include "outcome_text.h"
 #include "run/scenario/file_list.h"
 #include "shrink_progress.h"
 
@@ -63,14 +65,57 @@ static void name_scenario(struct finding *f, const char *file, const char *scena
     if (is_saved) finding_set(&f->scenario, scenario);
 }
 
+bool finding_wants_scenario(const struct finding *f) {
+    if (interrupt_signal || !finding_can_shrink(f)) return false;
+    return !f->options->no_shrink || violation_is_unproved(outcome_violation(&f->outcome));
+}
+
+/* The search may take a minute, and the user can already read the code. */
+static void announce_search(const struct finding *f) {
+    char signature[OUTCOME_SIGNATURE_MAX];
+    if (f->options->format != OUTPUT_TEXT || f->options->is_quiet) return;
+    outcome_signature(&f->outcome, signature);
+    fflush(stdout);
+    output_remark("searching for the harm of the suspect %s: %s", signature,
+                  f->outcome.result.violation.text);
+}
+
+/* The run was saved as a suspect. */
+static void save_verdict(struct finding *f) {
+    const struct outcome_text text = outcome_describe(&f->outcome);
+    struct saved_run_error error;
+    struct saved_run saved;
+    memcpy(f->unsaved.outcome, text.outcome, sizeof f->unsaved.outcome);
+    if (f->saved_run == NULL || path_is_scenario(f->saved_run)) return;
+    if (!saved_run_load(f->saved_run, &saved, &error)) {
+        output_fail("%s", error.text);
+        return;
+    }
+    memcpy(saved.outcome, text.outcome, sizeof saved.outcome);
+    if (!saved_run_save(f->saved_run, &saved, &error)) output_fail("%s", error.text);
+    saved_run_free(&saved);
+}
+
+/* The steps of the finding's own run are not those of its scenario. */
+static void take_harm(struct finding *f) {
+    struct harm *harm = &f->outcome.result.violation.harm;
+    if (f->shrunk.state == NULL) return;
+    *harm = f->shrunk.failure != NULL ? f->shrunk.failure->violation.harm : f->shrunk.state->harm;
+    harm->step = 0;
+    if (harm->kind == HARM_VIOLATION && f->outcome.result.violation.needs_harm) save_verdict(f);
+}
+
 void finding_shrink(struct finding *f, const struct shrink_input *run, const char *file) {
     char scenario[PATH_MAX];
     struct shrink_input input = *run;
     if (input.budget == 0) input.budget = SHRINK_BUDGET;
-    input.confirms_witness = true;
+    input.is_unshrunk = input.harm == HARM_IS_SOUGHT && f->options->no_shrink;
+    if (input.harm == HARM_IS_SOUGHT && violation_is_unproved(outcome_violation(&f->outcome)))
+        announce_search(f);
     if (file != NULL) path_beside(file, ".scn", scenario, sizeof scenario);
     const bool is_done = shrink_and_save(&input, file != NULL ? scenario : NULL, &f->shrunk);
     if (file != NULL) name_scenario(f, file, scenario, is_done && f->shrunk.text != NULL);
+    take_harm(f);
 }
 
 static void save_scenario(struct finding *f) {

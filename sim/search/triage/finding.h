@@ -66,7 +66,10 @@ const struct violation *finding_violation(const struct finding *f);
 const struct description *finding_description(const struct finding *f);
 
 bool finding_can_shrink(const struct finding *f);
-/* Shrinks the run within its budget, or the usual one. Saves the scenario beside `file`, unless that is NULL. */
+/* True if finding_shrink() has work to do under the finding's options. */
+bool finding_wants_scenario(const struct finding *f);
+/* Shrinks the run within its budget, or the usual one. Saves the scenario beside `file`, unless that is NULL.
+ * The finding gets the harm that the run asks for (shrink_state.h). With --no-shrink, only a harm has a scenario. */
 void finding_shrink(struct finding *f, const struct shrink_input *run, const char *file);
 /* Saves the run and the scenario that have no files yet. Returns false after printing why. */
 bool finding_save(struct finding *f);

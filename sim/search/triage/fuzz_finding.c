@@ -131,6 +131,7 @@ enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct common
     bool is_open = is_plan ? run_file_open(&f->file, &named, path) : open_start(f, o);
     if (!is_open) return FUZZ_REPLAY_FAILED;
     f->file.run.known = known;
+    f->file.run.named = o->campaign.named;
     f->file.run.config.ignored = o->campaign.ignored;
     if (is_plan ? replay_plan(f, &has_finding) : replay_actions(f, o, &has_finding))
         return f->exported.is_ruled_out ? FUZZ_RULED_OUT
@@ -311,9 +312,13 @@ bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
         finding_set(&found.scenario, path);
         finding_set(&found.again, again.is_cut ? NULL : command);
     }
-    if (is_saved && shrinks) {
-        finding_shrink(&found, &f->file.run, path);
-        printer->write_report(&found, &f->file.run, path);
+    if (is_saved && finding_wants_scenario(&found)) {
+        struct shrink_input run = f->file.run;
+        run.harm = HARM_IS_SOUGHT;
+        run.further = &o->campaign;
+        finding_shrink(&found, &run, path);
+        if (shrinks) printer->write_report(&found, &f->file.run, path);
+        f->outcome = found.outcome;
     }
     printer->show(&found, NULL);
     finding_free(&found);

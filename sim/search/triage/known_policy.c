@@ -107,7 +107,7 @@ static void report_other_failure(const struct common_options *o, const struct kn
     }
     text_add(&t, ": %s; reproduce: ", outcome_describe(outcome).message);
     stored_finding_add_command(o, entry->scenario, impl, &t);
-    verdict_add(v, exit_code_of(outcome->kind), "known-scenario",
+    verdict_add(v, exit_code_of(outcome), "known-scenario",
                 "%s:%u: new finding: %s now fails with %s%s", list->path, entry->line,
                 entry->scenario, signature, details);
 }

@@ -83,7 +83,7 @@ struct outcome_text outcome_describe(const struct outcome *outcome) {
     struct text t = text_begin(out.message, sizeof out.message);
     describe(outcome, &t);
     limit_append(out.message, sizeof out.message, outcome->limit);
-    text_add(&o, "%s", outcome_kind_name(outcome->kind));
+    text_add(&o, "%s", outcome_verdict(outcome));
     if (outcome->result.violation.is_found)
         text_add(&o, " %s", check_table[outcome->result.violation.check].name);
     else if (outcome->kind == OUTCOME_ABORTED && outcome->signal != 0)
@@ -107,8 +107,8 @@ void finding_add_evidence(struct text *t, const struct violation *v) {
         if (v->evidence[i].packet.source != 0) text_add(t, "\n    ");
         evidence_add_packet(t, &v->evidence[i]);
     }
-    const struct consequence_lines lines = violation_consequence(v);
-    for (uint32_t i = 0; i < lines.count; i++) text_add(t, "\n  %s", lines.texts[i]);
+    const struct harm_line harm = violation_harm_line(v);
+    if (harm.text[0] != 0) text_add(t, "\n  %s", harm.text);
 }
 
 void finding_relate(const struct known_list *list, const char *signature,

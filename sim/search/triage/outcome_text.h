@@ -9,7 +9,7 @@
 #include "search/shrink/engine/signature.h"
 
 struct outcome_text {
-    char outcome[64]; /* As in a saved run: "violation commit-quorum", "aborted SIGABRT", "held". */
+    char outcome[64]; /* As in a saved run: "suspect commit-quorum", "aborted SIGABRT", "held". */
     char message[3 * OUTPUT_TEXT_MAX]; /* That of a divergence also names both runs. */
 };
 /* NULL stands for a run that passed. */

@@ -110,7 +110,7 @@ static void report_failure(const struct common_options *o, const char *path,
     struct text t = text_begin(command, sizeof command);
     outcome_signature(outcome, signature);
     stored_finding_add_command(o, path, o->campaign.impl, &t);
-    verdict_add(v, exit_code_of(outcome->kind), "saved-failure",
+    verdict_add(v, exit_code_of(outcome), "saved-failure",
                 "%s still fails, with %s: %s; reproduce: %s", path, signature,
                 outcome_describe(outcome).message, command);
 }

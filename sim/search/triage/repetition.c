@@ -24,7 +24,8 @@ static void write_origin(const struct campaign *c, uint64_t seed, char *text, si
 }
 
 struct shrink_input repetition_input(const struct campaign *c, uint64_t seed) {
-    struct shrink_input run = {.impl = c->impl, .enabled = c->enabled, .known = c->known};
+    struct shrink_input run = {
+        .impl = c->impl, .enabled = c->enabled, .named = c->named, .known = c->known};
     char origin[80];
     write_origin(c, seed, origin, sizeof origin);
     snprintf(run.title, sizeof run.title, "A run of %s", origin);
@@ -333,6 +334,7 @@ void repetition_of_scenario(const struct common_options *o, struct tracing *trac
     }
     report->logs = again.description.logs;
     report->log_lines = again.description.log_lines;
+    again.play.violation.harm = failure->play.violation.harm;
     report->traced = &again.play.violation;
     report->trace = tracing->ring;
 }

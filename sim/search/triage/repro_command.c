@@ -47,17 +47,19 @@ void repro_add_node(const struct node_impl *impl, struct text *out) {
     add_part("model", parts.model, out);
 }
 
-/* The shorter of two lists: the checks that are enabled, or "all" without the others. */
+static void add_check_names(check_set set, const char *before, struct text *out) {
+    for (int i = 0; i < CHECK_COUNT; i++)
+        if (set >> i & 1) text_add(out, "%s%s", before, check_table[i].name);
+}
+
+/* The checks that are named, and "all" without the disabled ones if those are not the only ones. */
 void repro_add_checks(const struct campaign *c, struct text *out) {
-    if (c->enabled == CHECK_ALL) return;
-    bool is_most = __builtin_popcountll(c->enabled) > CHECK_COUNT / 2;
-    const char *before = is_most ? "all,-" : "";
-    text_add(out, " --check ");
-    for (int i = 0; i < CHECK_COUNT; i++) {
-        if ((c->enabled >> i & 1) == is_most) continue;
-        text_add(out, "%s%s", before, check_table[i].name);
-        before = is_most ? ",-" : ",";
-    }
+    const check_set named = c->named & c->enabled;
+    if (c->enabled == CHECK_ALL && named == 0) return;
+    const check_set first = c->enabled == named ? named & -named : 0;
+    text_add(out, " --check %s", first != 0 ? check_table[__builtin_ctzll(first)].name : "all");
+    if (first == 0) add_check_names(CHECK_ALL & ~c->enabled, ",-", out);
+    add_check_names(named & ~first, ",", out);
 }
 
 static void add_ignored(const struct campaign *c, struct text *out) {
@@ -135,7 +137,7 @@ void repro_with_paper(const struct campaign *campaign, const char *program, stru
     text_add_quoted(out, program);
     text_add(out, " run");
     repro_add_options(campaign, out);
-    text_add(out, " --check paper");
+    text_add(out, " --check paper --time 10m");
 }
 
 const char *repro_options(const struct campaign *campaign) {

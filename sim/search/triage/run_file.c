@@ -1,6 +1,8 @@
 /* run_file.c - turns a file and the options into a run. */
 #include "run_file.h"
 
+#include <string.h>
+
 #include "node_choice.h"
 #include "run/scenario/file_list.h"
 #include "run/scenario/saved_run_source.h"
@@ -17,6 +19,7 @@ bool run_file_use_scenario(const struct common_options *o, const char *path,
                                  .scenario = scenario,
                                  .seed = o->has_seeds ? o->campaign.first : setup_seed(scenario),
                                  .enabled = o->campaign.enabled,
+                                 .named = o->campaign.named,
                                  .workers = o->shrink_workers};
     return impl != NULL;
 }
@@ -47,6 +50,15 @@ const char *run_file_draw_input(const struct run_file *file, struct choice_list 
     return input_draw(&input, file->run.impl, record, config, choices);
 }
 
+/* A run that was saved as a violation expects one, whether its harm was shown or its rule was named. */
+static check_set check_of_violation(const struct saved_run *a) {
+    static const char kind[] = "violation ";
+    enum check_id check;
+    const bool is_violation =
+        strncmp(a->outcome, kind, strlen(kind)) == 0 && check_find(a->outcome + strlen(kind), &check);
+    return is_violation ? check_bit(check) : 0;
+}
+
 static bool open_saved_run(struct run_file *file, const struct common_options *o,
                            const char *path) {
     struct saved_run *a = &file->saved_run;
@@ -57,6 +69,7 @@ static bool open_saved_run(struct run_file *file, const struct common_options *o
     if (run->impl == NULL) return false;
     run->reference = shrink_reference_for(run->impl);
     run->enabled = o->has_checks ? o->campaign.enabled : a->enabled;
+    run->named = o->campaign.named | check_of_violation(a);
     run->config = a->config;
     run->workers = o->shrink_workers;
     snprintf(run->title, sizeof run->title, "A run of %s", a->is_bytes ? "the fuzzer" : a->origin);

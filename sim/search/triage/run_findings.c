@@ -89,6 +89,7 @@ static void shrink_as_if_known(struct run_findings *s, struct finding *f) {
 
 void run_findings_write_report(struct run_findings *s, struct finding *f) {
     if (f->saved_run == NULL || f->shrunk.state == NULL) return;
+    if (s->options->no_shrink && f->shrunk.failure == NULL) return;
     const struct shrink_input run = input_of(s, f);
     const double start = clock_seconds();
     s->printer->write_report(f, &run, f->saved_run);
@@ -131,13 +132,17 @@ void run_findings_take(void *context, const struct campaign *c, const struct out
            &f);
     const bool is_new = f.saved_run != NULL && add_to_table(&s->saved, &f.outcome) != NULL;
     if (f.saved_run != NULL) add_to_table(&s->saved, outcome);
-    if (is_new && !s->options->no_shrink && !interrupt_signal && finding_can_shrink(&f) &&
-        s->saved.count <= SHRUNK_SIGNATURES_MAX) {
+    struct finding_row *first = finding_table_find(&s->saved, signature);
+    if (is_new && finding_wants_scenario(&f) && s->saved.count <= SHRUNK_SIGNATURES_MAX) {
         struct shrink_input run = input_of(s, &f);
-        run.campaign = &s->of_seed.campaign;
+        run.campaign = run.further = &s->of_seed.campaign;
+        run.harm = HARM_IS_SOUGHT;
         shrink(s, &run, &f);
         run_findings_write_report(s, &f);
         shrink_as_if_known(s, &f);
+        first->harm = f.outcome.result.violation.harm;
+    } else if (first != NULL) {
+        f.outcome.result.violation.harm = first->harm;
     }
     run_findings_show(s, &f);
     finding_free(&f);
@@ -164,6 +169,24 @@ bool run_findings_examine(struct run_findings *s, uint64_t seed, const struct ig
     input.keeps_options = effort.keeps_options;
     shrink(s, &input, out);
     return true;
+}
+
+void run_findings_seek_harm(struct run_findings *s, struct finding *f, bool keeps_options) {
+    if (!violation_is_unproved(outcome_violation(&f->outcome)) || interrupt_signal) return;
+    struct shrink_input run = input_of(s, f);
+    const struct circumstances own = f->shrunk_circumstances;
+    struct shrink_result earlier = f->shrunk;
+    run.campaign = run.further = &s->of_seed.campaign;
+    run.harm = HARM_IS_SOUGHT;
+    run.keeps_options = keeps_options;
+    shrink(s, &run, f);
+    f->shrunk_circumstances = own;
+    if (f->shrunk.text != NULL) {
+        shrink_result_free(&earlier);
+        return;
+    }
+    shrink_result_free(&f->shrunk);
+    f->shrunk = earlier;
 }
 
 void run_findings_save(struct run_findings *s, struct finding *f) {
@@ -200,6 +223,7 @@ static const uint64_t *shrink_known_runs(struct run_findings *s, const struct kn
         outcome_signature(&f.outcome, signature);
         const bool is_other = known_has_other_cause(
             f.known, entry, signature, &f.outcome.result.circumstances, &f.shrunk_circumstances);
+        if (is_other) run_findings_seek_harm(s, &f, false);
         if (is_other || scenarios != NULL) {
             run_findings_save(s, &f);
             run_findings_write_report(s, &f);

@@ -43,6 +43,8 @@ struct shrink_effort {
  * or is interrupted. Otherwise the caller frees the finding. */
 bool run_findings_examine(struct run_findings *s, uint64_t seed, const struct ignored *ignored,
                           struct shrink_effort effort, struct finding *out);
+/* If an examined finding is an early warning, this looks for its harm, and shrinks it again. */
+void run_findings_seek_harm(struct run_findings *s, struct finding *f, bool keeps_options);
 /* Saves the run and the scenario of an examined finding, unless they are saved already. */
 void run_findings_save(struct run_findings *s, struct finding *f);
 /* Adds the HTML report of a saved finding, unless it was not shrunk. */

@@ -7,9 +7,10 @@ const char *scenario_outcome(const struct job_result *r) {
     static const char *const names[] = {[PLAY_PASSED] = "held",
                                         [PLAY_UNMET] = "unmet",
                                         [PLAY_IMPOSSIBLE] = "impossible",
-                                        [PLAY_VIOLATED] = "violation",
                                         [PLAY_UNDECIDED] = "undecided"};
     if (r == NULL) return "held";
+    if (!r->has_died && r->play.outcome == PLAY_VIOLATED)
+        return violation_verdict(&r->play.violation);
     return r->has_died ? outcome_kind_name(r->outcome.kind) : names[r->play.outcome];
 }
 
@@ -35,7 +36,8 @@ static void add_condition(const struct scenario_report *report, struct text *out
 
 static void explain_violation(const struct play_result *play, struct text *out) {
     const char *section = finding_section(&play->violation);
-    text_add(out, "violation %s", check_table[play->violation.check].name);
+    text_add(out, "%s %s", violation_verdict(&play->violation),
+             check_table[play->violation.check].name);
     if (section != NULL) text_add(out, " (%s)", section);
     text_add(out, ": %s", play->text);
 }

@@ -27,7 +27,7 @@ struct scenario_report {
     bool names_unchecked; /* The text of a pass says what was not checked. */
 };
 
-/* Returns "held", "unmet", "impossible", "violation", "undecided", "aborted" or "hung". */
+/* Returns "held", "unmet", "impossible", "undecided", "aborted", "hung", or violation_verdict(). */
 const char *scenario_outcome(const struct job_result *failure);
 /* Adds one sentence that explains the failure. */
 void scenario_explain(const struct scenario_report *report, struct text *out);

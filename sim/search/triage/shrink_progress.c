@@ -35,11 +35,12 @@ static void show_progress(struct watch *w, const struct shrink_result *r) {
     const char *signature = w->input->signature;
     if (signature[0] != 0) text_add(&t, "found %.*s; ", (int)strcspn(signature, "/"), signature);
     if (state->length_first == 0) text_add(&t, "recording the run");
+    else if (state->is_continuing) text_add(&t, "searching for its harm");
     else text_add(&t, "shrinking: %zu of %zu statements", state->length, state->length_first);
     if (state->is_confirming)
         text_add(&t, ", confirming the %s%s", state->is_stall ? "stall" : "failure",
                  r->is_interrupted ? " (Ctrl-C skips that)" : "");
-    else if (state->is_continuing) text_add(&t, ", trying to show the harm");
+    else if (state->is_continuing) text_add(&t, ", %" PRIu64 " runs", (uint64_t)state->replays);
     else if (state->is_searching) text_add(&t, ", looking for a better run that fails too");
     else if (state->length_first > 0) {
         text_add(&t, ", %" PRIu64 " replays", (uint64_t)state->replays);
@@ -60,8 +61,9 @@ static void on_progress(void *context, const struct shrink_result *r) {
     if (!store_is_stream(w->path)) save_text(w, r);
 }
 
-static void print_problem(const struct shrink_result *r) {
+static void print_problem(const struct shrink_input *input, const struct shrink_result *r) {
     const char *assertion = r->state->progress.crash.assertion;
+    if (input->is_unshrunk && !r->has_died) return;
     if (r->has_died) /* The best text so far remains valid. */
         output_remark("the shrinker crashed: %s", assertion[0] != 0 ? assertion : "unknown cause");
     else if (r->text == NULL && r->is_interrupted && !interrupt_is_external())
@@ -90,7 +92,7 @@ bool shrink_and_save(const struct shrink_input *input, const char *path,
         os_error_print("start the shrinker");
         return false;
     }
-    print_problem(out);
+    print_problem(input, out);
     return out->text == NULL || path == NULL || save_text(&w, out);
 }
 

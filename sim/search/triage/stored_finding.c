@@ -9,6 +9,7 @@
 #include "repro_command.h"
 #include "run/scenario/check_list.h"
 #include "run/scenario/scenario_print.h"
+#include "scenario_harm.h"
 #include "search/campaign/harmless.h"
 
 static bool is_of_entry(const struct stored_finding *f) {
@@ -24,6 +25,7 @@ static bool play(struct stored_finding *f, const struct job *job) {
     f->is_ruled_out = result.play.broken != 0;
     f->has_failed = result.has_finding;
     f->outcome = result.outcome;
+    if (f->entry == NULL && scenario_harm_add(job, &result)) f->outcome = result.outcome;
     return true;
 }
 
@@ -59,6 +61,7 @@ bool stored_finding_replay(struct stored_finding *f, const struct common_options
     struct job job = job_of_scenario(f->scenario, f->impl);
     job.verdict = JOB_PASSED;
     job.enabled = o->campaign.enabled;
+    job.named = o->campaign.named;
     job.hang_seconds = o->campaign.hang_seconds;
     if (f->tracing != NULL) job.trace = &f->tracing->trace;
     struct replay replay = {.stored = f, .job = &job};
@@ -94,6 +97,9 @@ void stored_finding_report(const struct stored_finding *stored, const struct com
                                      .scenario = stored->scenario,
                                      .seed = setup_seed(stored->scenario),
                                      .enabled = o->campaign.enabled,
+                                     .named = o->campaign.named,
+                                     .harm = HARM_IS_SOUGHT,
+                                     .further = &o->campaign,
                                      .known = stored->known,
                                      .workers = o->shrink_workers};
     finding_begin(&f, o, stored->impl, origin);
@@ -101,7 +107,6 @@ void stored_finding_report(const struct stored_finding *stored, const struct com
     f.outcome.seed = run.seed;
     f.outcome.nodes = setup_read(run.scenario, run.seed).settings.config.nodes;
     f.description = stored->result->description;
-    verdict_add_outcome(v, &f.outcome);
     char *text = exit_if_null(scenario_to_text(run.scenario));
     snprintf(path, sizeof path, "%s/%s", o->out_dir, stem);
     if (store_scenario(path, text, &error)) {
@@ -112,10 +117,11 @@ void stored_finding_report(const struct stored_finding *stored, const struct com
     } else {
         verdict_add(v, EXIT_INTERNAL, "output", "--out: %s", error.text);
     }
-    if (f.scenario != NULL && finding_can_shrink(&f) && !o->no_shrink && !interrupt_signal) {
+    if (f.scenario != NULL && finding_wants_scenario(&f)) {
         finding_shrink(&f, &run, path);
-        printer->write_report(&f, &run, path);
+        if (!o->no_shrink) printer->write_report(&f, &run, path);
     }
+    verdict_add_outcome(v, &f.outcome);
     printer->show(&f, NULL);
     finding_free(&f);
     free(text);

@@ -1,4 +1,4 @@
-"""The set works for each command and level, and an early warning leads to it."""
+"""The set works for each command and level."""
 
 import re
 
@@ -10,15 +10,6 @@ PAPER = "--check paper"
 SERVER = "--node sample/sample.server"
 
 
-def test_an_early_warning_gives_the_command_that_looks_for_harm(sim):
-    node = "--node hosted:E01"
-    reports = (sim.run(f"run {node} --no-shrink --seed {finding['seed']}", 1).out for finding in sim.findings(node, "*", 30))
-    out = next(report for report in reports if "consequence: none" in report)
-    assert "whose rule assumes the usual design of Raft" in out and "unsafe" not in out
-    harm = sim.shell(re.search("to look for real harm, run: (.*)", out)[1] + " --no-shrink", 1).out
-    assert "assumes the usual design" not in harm and PAPER in re.search("reproduce: .*", harm)[0]
-
-
 @pytest.mark.parametrize("level", [0, 1, 2, 3])
 def test_each_level_finds_harm(sim, level):
     finding = sim.search(f"--node hosted:E01 {PAPER} --level {level}", "*", 3)
@@ -26,14 +17,14 @@ def test_each_level_finds_harm(sim, level):
 
 
 def test_a_finding_shrinks_and_replays(sim):
-    scenario = sim.shrink(f"--node hosted:C05 {PAPER}", "committed-durability/*", 2)
+    scenario = sim.shrink(f"--node hosted:C05 {PAPER}", "leader-completeness/* or state-machine-safety/*", 20)
     sim.run(f"replay {scenario} --expect pass {PAPER}", 1)
 
 
 def test_replay_and_check_node_pass_a_safe_design(sim):
     node = "--node ./pre_vote_in_vote.so"
     for command in (f"replay $ROOT/scenarios/conformance/re-election.scn {node}", "check-node ./pre_vote_in_vote.so"):
-        assert "vote-once" in sim.run(command, 1).text
+        assert "suspect vote-once" in sim.run(command, 3).text
         sim.run(f"{command} {PAPER}")
 
 

@@ -19,7 +19,6 @@ def command(label, text):
 
 def test_a_finding_has_its_cause_and_ends_with_its_commands(sim, failing_run):
     out = sim.run(failing_run, 1).out
-    assert "  consequence: " in out
     assert "  usual cause: The leader commits by counting copies" in out
     assert "--known" not in out
     assert re.search(r"(?m)^not checked: .*some optional rules, \d+ kinds? of disk fault.* \(see -v\)$", out)

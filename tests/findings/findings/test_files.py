@@ -8,8 +8,7 @@ RUN = "run --node mutant:P01"
 
 @pytest.fixture
 def seed(sim):
-    """A finding that has a witness is shrunk without a search for a better seed."""
-    return sim.search("--node mutant:P01", lambda finding: finding.get("check") == "promise-durable" and finding["witness"], mean=4)["seed"]
+    return sim.search("--node mutant:P01", lambda finding: finding.get("check") == "promise-durable", mean=4)["seed"]
 
 
 def reproduce(sim, arguments, options=""):

@@ -13,7 +13,7 @@ ROLLBACK = (r"n\d (moved its state machine back from index \d+ to \d+ by restori
 NOT_DURABLE = (rf"leader n\d of term \d+ committed entry \d+ \({ENTRY}\) on a packet from (n\d), "
                r"but it is durable on only .*\1.* would lose it in a power loss.*")
 LOST = (rf"entry \d+ \({ENTRY}\) was committed by n\d in step \d+, "
-        r"but n\d could win an election without it, .* lost it in (a crash|crashes).*")
+        r"but n\d lacks it, and its log .* lost it in (a crash|crashes).*")
 
 
 def shows(effects, text):

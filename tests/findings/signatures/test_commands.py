@@ -28,7 +28,7 @@ def test_the_model_checker_has_them(sim):
 
 
 def test_only_a_failed_conformance_test_has_them(sim):
-    tests = sim.json("check-node mutant:P01", 1).records("situation")
+    tests = sim.json("check-node mutant:P01", 3).records("situation")
     assert any(map(is_vote, tests))
     assert all(test.get("signature") is None and test.get("fields") is None for test in tests if test["answer"] == "held")
 

@@ -25,4 +25,4 @@ def test_no_index_of_a_finding_is_counted_from_1(sim):
     campaign = sim.run(f"run {options} --seed {finding['seed']}", 1).out
     replay = sim.run("replay raftsim-out/*.scn --expect pass", 1).out
     assert re.search(r"index +42949\d{5} ", replay)
-    assert not re.search(r"(index|entry|commit|applied|up to) \d{1,9}\b", campaign + replay)
+    assert not re.search(r"(index|entry|commit|applied|(?<!nodes, )up to) \d{1,9}\b", campaign + replay)

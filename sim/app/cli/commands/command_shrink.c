@@ -47,6 +47,7 @@ enum exit_code command_shrink(const struct options *o) {
         return EXIT_USAGE;
     }
     file.run.known = &known;
+    file.run.harm = HARM_IS_KEPT;
     file.run.seconds = o->common.campaign.seconds;
     interrupt_catch();
     bool is_done = shrink_and_save(&file.run, o->output, &result);

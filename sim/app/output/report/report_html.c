@@ -1,5 +1,5 @@
-/* report_html.c - replays up to five runs, and writes the HTML report that shows them: the shrunk
- * scenario, the original run, the continuation that confirms a warning, for a mutant the shrunk
+/* report_html.c - replays up to four runs, and writes the HTML report that shows them: the shrunk
+ * scenario, the original run, for a mutant the shrunk
  * scenario on the correct node, and an example of the violated rule. */
 #include "report_html.h"
 
@@ -75,7 +75,9 @@ static bool record_view(struct report_run *r, struct picture *picture, struct vi
     }
     timeline_begin(view->timeline);
     /* A scenario that expects another violation has continued after this one. */
-    if (about->violation.is_found) view->timeline->end_step = about->step = about->violation.step;
+    const struct violation *v = &about->violation;
+    if (v->is_found)
+        view->timeline->end_step = about->step = v->harm.kind != HARM_NONE ? v->harm.step : v->step;
     leave_gap(view->timeline, about->step, &about->violation);
     if (r->run.scenario != NULL) {
         view->timeline->names = (struct operation_names){job_name_of, r->run.scenario};
@@ -156,20 +158,15 @@ static bool record_scenario(const struct html_report *r, const struct scenario *
     return record_view(&run, NULL, view);
 }
 
-static bool record_continuation(const struct html_report *r, struct view *view) {
-    struct scenario scenario;
-    if (!read_shrunk(r->shrunk.continuation, &scenario)) return false;
-    const bool is_recorded = record_scenario(r, &scenario, r->run.run.impl, view);
-    view->about.cause[0] = 0; /* The cause is that of the warning. */
-    scenario_free(&scenario);
-    return is_recorded;
-}
-
-/* A replay of the shrunk scenario ends at its warning, and so cannot know what followed. */
-static void copy_confirmation(const struct signature *shrunk, struct violation *replayed) {
-    if (shrunk == NULL || replayed->witness <= WITNESS_NONE) return;
-    replayed->confirmation = shrunk->violation.confirmation;
-    memcpy(replayed->harm, shrunk->violation.harm, sizeof replayed->harm);
+/* A replay knows nothing of the search for the harm, and takes the line `kept` for the user's choice of a rule. */
+static void copy_search(const struct signature *shrunk, struct report_about *about) {
+    struct violation *v = &about->violation;
+    if (shrunk == NULL || !v->is_found || v->message != shrunk->violation.message) return;
+    const uint64_t step = v->harm.step;
+    v->needs_harm = shrunk->violation.needs_harm;
+    v->harm = shrunk->violation.harm;
+    v->harm.step = step;
+    snprintf(about->outcome, sizeof about->outcome, "%s %s", violation_verdict(v), about->check);
 }
 
 /* The example scenarios of the checks, named as in check_table. */
@@ -205,7 +202,7 @@ static bool is_comparable(const struct node_impl *impl, const char *check) {
     return false;
 }
 
-enum { RUNS_MAX = 5 };
+enum { RUNS_MAX = 4 };
 
 /* The report opens with the run that was added first. */
 static void add_run(struct page_run runs[], size_t *count, enum page_role role, struct view *view) {
@@ -215,7 +212,7 @@ static void add_run(struct page_run runs[], size_t *count, enum page_role role, 
 bool html_report_save(struct html_report *r, const char *path) {
     static struct view views[RUNS_MAX];
     struct view *original = &views[0], *shrunk = &views[1], *reference = &views[2],
-                *rule = &views[3], *continued = &views[4];
+                *rule = &views[3];
     const struct node_impl *impl = r->run.run.impl, *correct = r->run.run.reference;
     struct scenario scenario;
     struct page_run runs[RUNS_MAX];
@@ -224,12 +221,13 @@ bool html_report_save(struct html_report *r, const char *path) {
     bool is_saved = false, is_shrunk = read_shrunk(r->shrunk.text, &scenario);
     if (is_shrunk && record_scenario(r, &scenario, impl, shrunk)) {
         set_replay(r->run.program, r->shrunk_file, shrunk);
-        copy_confirmation(r->shrunk.failure, &shrunk->about.violation);
+        copy_search(r->shrunk.failure, &shrunk->about);
         add_run(runs, &count, PAGE_SHRUNK, shrunk);
     }
     if (record_view(&r->run, r->picture, original)) {
         set_replay(r->run.program, r->run.file, original);
         add_options(r, original);
+        copy_search(r->shrunk.failure, &original->about);
         add_run(runs, &count, PAGE_ORIGINAL, original);
         const struct scenario *shortest = is_shrunk ? &scenario : r->run.run.scenario;
         const char *check = original->about.check;
@@ -238,7 +236,6 @@ bool html_report_save(struct html_report *r, const char *path) {
             add_run(runs, &count, PAGE_REFERENCE, reference);
         if (check != NULL && record_rule(r, original->about.violation.check, rule))
             add_run(runs, &count, PAGE_RULE, rule);
-        if (record_continuation(r, continued)) add_run(runs, &count, PAGE_CONTINUED, continued);
         snprintf(r->outcome, sizeof r->outcome, "%s", check != NULL ? check : "");
         is_saved = path == NULL || save_page(r, path, runs, count);
     }
@@ -259,7 +256,7 @@ static bool shrink_run(const struct report_run *run, struct shrink_result *resul
     if (!report_run_replay(&first, NULL, &about)) return false;
     if (!about.has_failed) return true;
     input.budget = SHRINK_BUDGET;
-    input.confirms_witness = true;
+    input.harm = HARM_IS_SOUGHT;
     return shrink_and_save(&input, NULL, result);
 }
 

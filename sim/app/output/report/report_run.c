@@ -11,6 +11,7 @@
 #include "app/output/scenario_report.h"
 #include "base/os/os_error.h"
 #include "base/os/shared_memory.h"
+#include "search/triage/scenario_harm.h"
 
 /* A cluster in its liveness phase always waits for something, but that explains only a stall. */
 static void take_violation(const struct violation *v, const struct description *description,
@@ -44,7 +45,7 @@ static void describe_scenario(const struct job *job, const struct job_result *re
     struct text outcome = text_begin(about->outcome, sizeof about->outcome);
     /* A violation may be what the scenario expects; it is what the report is about all the same. */
     if (about->check != NULL) {
-        text_add(&outcome, "violation %s", about->check);
+        text_add(&outcome, "%s %s", violation_verdict(&about->violation), about->check);
         text_add(&text, "%s", result->play.violation.text);
         return;
     }
@@ -93,10 +94,14 @@ bool report_run_replay(struct report_run *r, struct observer *observer,
     /* If a crash is expected, the expectations are skipped, so that the report shows that crash. */
     if (job.scenario != NULL && !r->is_lenient && scenario_find(job.scenario, FORM_DEATH) == NULL)
         job.verdict = JOB_AS_WRITTEN;
+    const bool has_harm = job.scenario != NULL && about->violation.harm.kind != HARM_NONE;
+    if (has_harm) job = scenario_harm_job(&job, job.first);
+    if (has_harm) job.observer = observer;
     r->result = shared_memory_new(sizeof *r->result);
     const bool is_played = r->result != NULL && job_run_shared(&job, r->result);
-    if (is_played) describe_end(&job, r->result, about);
-    else os_error_print("replay the run");
+    if (is_played && !has_harm && job.scenario != NULL) scenario_harm_add(&job, r->result);
+    if (is_played && !has_harm) describe_end(&job, r->result, about);
+    if (!is_played) os_error_print("replay the run");
     shared_memory_free(r->result, sizeof *r->result);
     return is_played;
 }

@@ -5,7 +5,6 @@
 
 #include "base/common/clue.h"
 #include "base/common/text.h"
-#include "check/rules/evidence/consequence.h"
 #include "check/rules/evidence/history_cite.h"
 #include "check/rules/evidence/provenance.h"
 
@@ -319,5 +318,4 @@ void apply_report_unexecuted_answer(struct checks *k, uint64_t command, struct o
     if (record != 0) cite_copy(k, id, index, record);
     else if (applied != 0) cite_machine_move(k, id, applied);
     cite_answer(k, command, answer);
-    if (e == NULL) consequence_of_answer(k, command);
 }

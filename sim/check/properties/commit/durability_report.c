@@ -50,7 +50,7 @@ void durability_report_electable(struct checks *k, node_id id, const struct log_
     check_variant(&k->found, classify_copies(k, missing, index));
     cite_created(k, e->record);
     cite_committed(k, index);
-    check_cite(&k->found, 0, id, "%s could vote for n%u, whose configuration is %s",
+    check_cite(&k->found, 0, id, "no log of %s is ahead of that of n%u, whose configuration is %s",
                nodes_text(supporters).text, id, members_text(members).text);
     if (supporters != missing && leader_of(k, key.term) != NULL) {
         history_cite_victory(k, leader_of(k, key.term)->leader, key.term);
@@ -60,6 +60,7 @@ void durability_report_electable(struct checks *k, node_id id, const struct log_
     FOR_EACH_NODE (voter, losers) cite_missing_copy(k, voter, index, e->record);
     FOR_EACH_NODE (voter, missing & ~losers) cite_missing_copy(k, voter, index, e->record);
     if (!node_set_has(missing, id)) cite_copy(k, id, index, e->record);
+    consequence_of_commit(k, e->record, k->tree.base);
 }
 
 void durability_report_witness(struct checks *k, struct witness w) {

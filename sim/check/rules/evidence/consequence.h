@@ -1,5 +1,5 @@
-/* consequence.h - names the witness (witness_search.h) of the violation of the preceding check_fail(), or says
- * that it has none. These functions never change a verdict, and do nothing unless the logs are known. */
+/* consequence.h - finds the witness (witness_search.h) of the early warning of the preceding check_fail(), for the
+ * search for its harm. These functions never change a verdict, and do nothing unless the logs are known. */
 #ifndef CONSEQUENCE_H
 #define CONSEQUENCE_H
 
@@ -7,8 +7,6 @@
 
 /* The entries after the index `after`, up to `record`, count as committed. */
 void consequence_of_commit(struct checks *k, tree_id record, uint64_t after);
-/* The command, which is not in the chain, was acknowledged. */
-void consequence_of_answer(struct checks *k, uint64_t command);
 /* A read was served, although only those nodes had confirmed the term. */
 void consequence_of_read(struct checks *k, node_set confirming);
 /* A read was served under a lease, although that node was asked to take over, or has been elected. */

@@ -14,9 +14,18 @@
 #include "search/campaign/crash_trap.h"
 #include "search/campaign/known.h"
 
+static void add_warning(struct signature *f, const struct passed_warning *warning) {
+    if (warning == NULL || !warning->violation.is_found) return;
+    struct text name = text_begin(f->warning, sizeof f->warning);
+    violation_add_signature(&name, &warning->violation);
+    f->warning_circumstances = warning->circumstances;
+}
+
 struct signature signature_of_death(int signal_number, const struct crash *crash,
-                                    const struct cluster_place *place) {
+                                    const struct cluster_place *place,
+                                    const struct passed_warning *warning) {
     struct signature f = {.is_found = true, .signal_number = signal_number, .crash = *crash};
+    add_warning(&f, warning);
     if (place != NULL) f.circumstances = circumstances_of_death(&place->circumstances, place->node);
     struct text t = text_begin(f.sentence, sizeof f.sentence);
     if (crash->assertion[0] != 0) text_add(&t, "%s", crash->assertion);
@@ -32,8 +41,10 @@ struct signature signature_of_death(int signal_number, const struct crash *crash
 struct signature signature_of(const struct simulator *s, const struct violation *violation,
                               int signal_number, const struct crash *crash) {
     struct signature f = {.is_found = violation->is_found};
-    if (signal_number != 0) return signature_of_death(signal_number, crash, s->cluster->place);
+    if (signal_number != 0)
+        return signature_of_death(signal_number, crash, s->cluster->place, s->warning);
     if (!f.is_found) return f;
+    add_warning(&f, s->warning);
     f.check = violation->check;
     f.violation = *violation;
     f.circumstances = circumstances_of(&s->cluster->circumstances, violation);
@@ -71,8 +82,20 @@ static struct outcome outcome_of_death(const struct signature *f) {
     return death;
 }
 
+struct harm signature_as_harm(const struct signature *f, uint64_t step) {
+    struct outcome outcome = {.kind =
+                                  f->check == CHECK_PROGRESS ? OUTCOME_STALLED : OUTCOME_VIOLATED,
+                              .result.violation = f->violation};
+    if (f->signal_number != 0) outcome = outcome_of_death(f);
+    outcome.result.steps = step;
+    struct harm harm = outcome_as_harm(&outcome);
+    memcpy(harm.text, f->sentence, sizeof harm.text);
+    return harm;
+}
+
 char *signature_write_test(const struct signature *f, const struct scenario *s) {
     char name[OUTCOME_SIGNATURE_MAX];
+    if (f->warning[0] != 0) return kept_test_text(s, f->warning);
     if (f->signal_number == 0) return kept_test_text(s, f->name);
     const struct outcome death = outcome_of_death(f);
     outcome_signature(&death, name);
@@ -81,6 +104,9 @@ char *signature_write_test(const struct signature *f, const struct scenario *s) 
 
 bool signature_is_known(const struct signature *f, const struct known_list *known) {
     if (known == NULL) return false;
+    if (f->warning[0] != 0 &&
+        known_find_signature(known, f->warning, &f->warning_circumstances) != NULL)
+        return true;
     if (f->signal_number == 0)
         return known_find_signature(known, f->name, &f->circumstances) != NULL;
     const struct outcome death = outcome_of_death(f);
@@ -88,12 +114,11 @@ bool signature_is_known(const struct signature *f, const struct known_list *know
 }
 
 bool signature_matches(const struct signature *a, const struct signature *b) {
-    if (!a->is_found || !b->is_found || a->signal_number != b->signal_number) return false;
+    if (!a->is_found || !b->is_found || strcmp(a->warning, b->warning) != 0) return false;
     if (signature_is_known(a, b->known)) return false;
+    if (b->least_harm != HARM_NONE) return (int)signature_as_harm(a, 0).kind >= b->least_harm;
+    if (a->signal_number != b->signal_number) return false;
     if (a->signal_number != 0)
         return strcmp(a->crash.site, b->crash.site) == 0 && a->crash.position == b->crash.position;
-    if (b->is_any_outcome) return message_table[a->violation.message].class == CLASS_OUTCOME;
-    if (b->violation.witness > WITNESS_NONE && a->violation.witness < b->violation.witness)
-        return false;
     return strcmp(a->name, b->name) == 0 && (a->waits & ~b->waits) == 0;
 }

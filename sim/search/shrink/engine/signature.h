@@ -18,7 +18,10 @@ struct signature {
     char sentence[VIOLATION_TEXT_SIZE]; /* The title of the shrunk scenario; never compared. */
     struct violation violation;         /* For its evidence; empty if a node crashed. */
     struct circumstances circumstances;
-    bool is_any_outcome; /* Every violation of CLASS_OUTCOME matches this one. */
+    /* The signature of the early warning that the run has continued past; empty: there is none. */
+    char warning[160];
+    struct circumstances warning_circumstances;
+    int least_harm; /* Unless it is HARM_NONE, every such harm of that warning matches this one. */
     /* No failure that one of these entries accepts matches this one. Borrowed; may be NULL. */
     const struct known_list *known;
 };
@@ -27,9 +30,12 @@ struct signature {
  * `crash` come from crash_trap_play(). */
 struct signature signature_of(const struct simulator *s, const struct violation *violation,
                               int signal_number, const struct crash *crash);
-/* `place` may be NULL. */
+/* `place` and `warning` may be NULL. */
 struct signature signature_of_death(int signal_number, const struct crash *crash,
-                                    const struct cluster_place *place);
+                                    const struct cluster_place *place,
+                                    const struct passed_warning *warning);
+/* Returns the harm that the failure is if it follows an early warning. `step` is the last one of its run. */
+struct harm signature_as_harm(const struct signature *f, uint64_t step);
 /* Returns the text of the scenario as a kept test for the failure, to be freed, or NULL (kept_test.h). */
 char *signature_write_test(const struct signature *f, const struct scenario *s);
 /* True if an entry of the list, which may be NULL, accepts the failure. */
@@ -39,8 +45,8 @@ bool signature_is_known(const struct signature *f, const struct known_list *know
 bool signature_involves_machine(const struct signature *f, const struct node_impl *impl);
 /* True if `a` has the signature of `b`. Three further conditions keep one bug from shrinking into
  * another one with the same signature: a crash keeps its position within the site, a stall `a` waits
- * for nothing that `b` did not wait for, and `a` is not among the known findings of `b`. If `b` has a
- * witness, `a` needs one that is as convincing. */
+ * for nothing that `b` did not wait for, and `a` is not among the known findings of `b`. Both must
+ * follow the same early warning, or none. */
 bool signature_matches(const struct signature *a, const struct signature *b);
 /* Calls crash_trap_play() for a trial that is expected to end in that way. */
 int signature_trap(const struct signature *expected, struct simulator *s,

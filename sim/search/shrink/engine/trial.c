@@ -27,6 +27,7 @@ void trials_count(struct trials *t, struct budget *budget, uint64_t steps) {
     /* Starting and stopping a cluster takes about as long as so many steps. */
     enum { START_STEPS = 40, SLOW_START_STEPS = 600 };
     const struct node_impl *impl = t->simulator->cluster->impl;
+    t->steps += steps;
     steps += node_facts(impl)->starts_slowly && node_facts(impl)->start_steps == 0
                  ? SLOW_START_STEPS
                  : START_STEPS;
@@ -87,6 +88,7 @@ static void execute(void *context) {
     t->place = (struct cluster_place){0};
     s->place = s->cluster->place = &t->place;
     s->skips_liveness = t->skips_liveness;
+    s->warning = t->passes_warning ? &t->warning : NULL;
     t->has_begun = true;
     t->failure = signature_of(s, t->run(s, t->data), 0, NULL);
     t->events = s->cluster->events;
@@ -98,7 +100,8 @@ static void execute(void *context) {
 }
 
 static void record_death(struct trial *t, int signal_number, const struct crash *crash) {
-    t->failure = signature_of_death(signal_number, crash, &t->place);
+    t->failure =
+        signature_of_death(signal_number, crash, &t->place, t->passes_warning ? &t->warning : NULL);
     t->events = t->steps = t->place.step;
 }
 
@@ -106,9 +109,11 @@ static void run_here(struct simulator *s, struct trial *t, const struct signatur
     struct crash crash;
     struct execution e = {t, s};
     struct cluster_place *place = s->place;
+    struct passed_warning *warning = s->warning;
     int signal_number = signature_trap(wanted, s, execute, &e, HANG_SECONDS, &crash);
     s->events_max = NULL;
     s->skips_liveness = false;
+    s->warning = warning;
     s->place = s->cluster->place = place;
     if (signal_number != 0) record_death(t, signal_number, &crash);
 }
@@ -168,6 +173,7 @@ static bool prepare_next(void *context, void *state) {
     struct trial *t = state;
     t->run = s->series->run;
     t->screens_stalls = s->trials->simulator->screens_stalls;
+    t->passes_warning = s->trials->simulator->warning != NULL;
     while (s->next < s->end && !is_over(s)) {
         t->index = s->next++;
         t->events_max = events_max_of(s->series);

@@ -26,6 +26,7 @@ struct trial {
     /* Runs the candidate, and returns its violation, which may be empty. It may be repeated. */
     const struct violation *(*run)(struct simulator *s, void *data);
     bool screens_stalls, skips_liveness; /* These are as in struct simulator. */
+    bool passes_warning;                 /* The run continues past its first early warning. */
     _Atomic uint64_t events_max;         /* The run is abandoned there; 0 cancels it. */
 
     bool has_new_worker; /* No other trial has run in its process. */
@@ -33,6 +34,7 @@ struct trial {
     struct signature failure;
     uint64_t events, steps;     /* If a node has died, both are the steps up to then. */
     struct cluster_place place; /* The last call of a node. */
+    struct passed_warning warning;
     max_align_t data[];
 };
 
@@ -64,7 +66,7 @@ struct trials {
     void (*progress)(void *context, struct budget budget);
     void *context;
 
-    uint64_t replays;
+    uint64_t replays, steps;
 
     /* Private. */
     struct worker_set workers;

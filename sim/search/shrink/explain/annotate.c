@@ -328,7 +328,23 @@ static void describe_failure(struct shrinker *k, const struct history_observer *
                          sizeof d->logs);
 }
 
+/* A finding keeps the signature and the evidence of its early warning, so it is described by a replay that ends there. */
+static void replay_to_warning(struct shrinker *k) {
+    struct history_observer history = {.observer.observe = observe_history};
+    struct passed_warning *warning = k->simulator->warning;
+    guarantee_set broken;
+    k->simulator->warning = NULL;
+    k->simulator->cluster->observer = log_history_begin(&history.lines, &history.observer);
+    k->final = shrink_replay(k, &broken);
+    k->simulator->cluster->observer = NULL;
+    k->simulator->warning = warning;
+    run_history_cite(&history.run, k->simulator->cluster, &k->final.violation);
+    describe_failure(k, &history);
+}
+
 bool annotate_scenario(struct shrinker *k, bool is_minimal) {
+    const bool has_harm = k->simulator->warning != NULL;
+    if (has_harm) replay_to_warning(k);
     struct commenter commenter;
     struct fault_summary faults;
     struct history_observer history = {.observer.observe = observe_history};
@@ -341,13 +357,21 @@ bool annotate_scenario(struct shrinker *k, bool is_minimal) {
     guarantee_set broken;
     struct signature failure = shrink_replay(k, &broken);
     k->simulator->cluster->observer = NULL;
-    run_history_cite(&history.run, k->simulator->cluster, &failure.violation);
+    const bool follows_warning =
+        has_harm && failure.is_found && strcmp(failure.warning, k->final.name) == 0;
+    if (follows_warning) {
+        k->final.violation.harm = signature_as_harm(&failure, k->simulator->cluster->steps);
+        failure = k->final;
+    } else {
+        run_history_cite(&history.run, k->simulator->cluster, &failure.violation);
+        k->final = failure;
+        describe_failure(k, &history);
+    }
     commenter_cite(&commenter, &failure.violation);
     commenter_end(&commenter);
     fault_summary_end(&faults, k->simulator->cluster);
-    k->final = failure;
-    describe_failure(k, &history);
-    if ((broken & ~k->broken) != 0) return false;
+    if ((broken & ~k->broken) != 0 || (has_harm && failure.violation.harm.kind == HARM_NONE))
+        return false;
     if (!failure.is_found) return true; /* A node that is not deterministic may hold now. */
     add_head(s, failure.sentence,
              failure.signal_number != 0 ? NULL : check_table[failure.check].section);

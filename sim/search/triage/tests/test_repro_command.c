@@ -40,7 +40,7 @@ Test(again, names_what_affects_the_result) {
         "build/raftsim run --seed 42 --nodes 3 --steps 300 --profile mixed --node raft");
     c.request.nodes_max = 7;
     c.request.steps_min = 100;
-    c.enabled = check_bit(CHECK_RECOVERY) | check_bit(CHECK_VOTE_ONCE);
+    c.named = c.enabled = check_bit(CHECK_RECOVERY) | check_bit(CHECK_VOTE_ONCE);
     c.overrides[c.override_count++] = (struct campaign_override){config_find("lease"), 1000};
     c.overrides[c.override_count++] = (struct campaign_override){config_find("spares"), 0};
     c.check_determinism = true;

@@ -25,8 +25,6 @@ Test(hosted_acknowledged, a_hidden_commit_needs_a_quorum) {
             replicate(copies, 1);
             acknowledge(hiding[i]);
             EXPECT(copies == 2 ? "" : UNEXECUTED);
-            if (copies < 2)
-                cr_assert_eq(checks_violation(scripted_checks())->witness, WITNESS_OF_HARM);
         }
 }
 

@@ -1,5 +1,5 @@
 /* The rules for commits, reads and votes ask whether a step is safe, and not who took it. Their findings
- * name a node that could be elected and do harm, or say that there is none. */
+ * keep the election of a node that could do harm, if there is one. */
 #include "check/rules/tests/scripted_raft.h"
 #include "cluster/world/command.h"
 
@@ -8,11 +8,14 @@ static const struct violation *violation(void) {
     return checks_violation(scripted_checks());
 }
 
-#define EXPECT_WITNESS(kind, text)                                                                 \
-    do {                                                                                           \
-        cr_assert_str_eq(violation()->consequence, text);                                          \
-        cr_assert_eq(violation()->witness, kind);                                                  \
-    } while (0)
+static bool has_witness(void) { return violation()->election.winner != 0; }
+
+static void expect_election_of_n3_by_n3_to_n5(node_id rival) {
+    const struct witness_election e = violation()->election;
+    cr_assert_eq(e.winner, 3);
+    cr_assert_eq(e.voters, 0x38);
+    cr_assert_eq(e.rival, rival);
+}
 
 static void begin_five(uint32_t level) {
     declare(level);
@@ -97,11 +100,7 @@ Test(commit, a_finding_names_the_nodes_that_could_erase_the_entry) {
         replicate(2, command);
         commit(1);
         EXPECT("commit-quorum/too-few-copies@never-stored");
-        if (command != 0)
-            EXPECT_WITNESS(WITNESS_OF_HARM,
-                           "n3, n4 and n5 could now elect n3, which lacks entry 1 (c0.1 of term "
-                           "1), so that committed write can be lost");
-        else cr_assert_eq(violation()->witness, WITNESS_OF_ENTRY);
+        expect_election_of_n3_by_n3_to_n5(0);
     }
 }
 
@@ -112,7 +111,7 @@ Test(commit, a_node_that_is_down_can_be_the_witness) {
     crash(2, 0);
     crash(3, 0);
     commit(1);
-    cr_assert_eq(violation()->witness, WITNESS_OF_HARM);
+    cr_assert(has_witness());
 }
 
 Test(commit, half_of_the_voters_leave_no_witness) {
@@ -122,8 +121,7 @@ Test(commit, half_of_the_voters_leave_no_witness) {
     replicate(2, 1);
     commit(1);
     EXPECT("commit-quorum/too-few-copies@never-stored");
-    EXPECT_WITNESS(WITNESS_NONE,
-                   "none in this run, because no node that lacks this entry could be elected now");
+    cr_assert_not(has_witness());
 }
 
 /* n1 and n2 have entry 1 in their memory, so only probes show that a power loss could erase it. */
@@ -159,8 +157,7 @@ Test(read_witness, half_of_the_voters_rule_out_another_leader) {
         RECEIVE(2, 1, SERVE);
         EXPECT(voters == 4 ? "" : "read-quorum/leader-not-confirmed@replies-missing");
     }
-    EXPECT_WITNESS(WITNESS_OF_HARM, "n3, n4 and n5 could have elected n3 before the read began, "
-                                    "and the read would miss its writes");
+    expect_election_of_n3_by_n3_to_n5(0);
 }
 
 Test(read_witness, a_follower_and_its_leader_may_be_the_quorum) {
@@ -211,14 +208,11 @@ Test(vote, a_leader_without_a_quorum_could_have_a_rival) {
     declare(2);
     begin(5);
     elect(2);
-    EXPECT_WITNESS(WITNESS_OF_HARM,
-                   "n3, n4 and n5 could now elect n3, so that both n1 and n3 lead term 1");
+    expect_election_of_n3_by_n3_to_n5(1);
     declare(2);
     begin(4);
     elect(2);
-    EXPECT_WITNESS(
-        WITNESS_NONE,
-        "none in this run, because no other node than n1 could now be elected in term 1");
+    cr_assert_not(has_witness());
 }
 
 Test(vote, a_forgotten_vote_matters_if_the_winner_needed_it) {
@@ -228,7 +222,7 @@ Test(vote, a_forgotten_vote_matters_if_the_winner_needed_it) {
         vote(2, 1, 0);
         store(2);
         EXPECT("vote-once/vote-forgotten");
-        cr_assert_eq(violation()->witness, voters == 2 ? WITNESS_OF_HARM : WITNESS_NONE);
+        cr_assert_eq(has_witness(), voters == 2);
     }
 }
 
@@ -247,7 +241,7 @@ Test(vote, only_the_durable_log_of_a_voter_counts) {
         EVENT(2, NOTHING);
         EXPECT(is_synced ? "leader-completeness/vote-for-stale-log" : "");
     }
-    cr_assert_eq(violation()->witness, WITNESS_OF_HARM);
+    cr_assert(has_witness());
 }
 
 /* ---- elections by an applied configuration ---- */

@@ -622,15 +622,15 @@ static const struct evidence_case cases[] = {
      "n3 has no entry 1: its log ends at index 0\n"},
     {follower_forgets_its_entry,
      "committed-durability/electable-without-entry@lost-in-crash\n"
-     "entry 3 (c0.2 of term 1) was committed by n1 in step $c, but n2 could win an election "
-     "without it, with last entry 2 of term 1: n2 does not recover it, although its crash lost no "
+     "entry 3 (c0.2 of term 1) was committed by n1 in step $c, but n2 lacks it, and its log "
+     "(last entry 2 of term 1) is as up-to-date as those of a quorum: n2 does not recover it, although its crash lost no "
      "write; n3 lacks it\n"
      "step $a: n1 appended c0.2 of term 1 at index 3 (as leader in term 1)\n"
      "step $b: n2 appended c0.2 of term 1 at index 3 (as follower in term 1)\n"
      "step $c: n1 committed c0.2 of term 1 at index 3 (as leader in term 1)\n"
      "step $c: n2 crashed, and lost no write\n"
      "step $c: n2 restarted without entry 3\n"
-     "n2 and n3 could vote for n2, whose configuration is {voters n1 n2 n3}\n"
+     "no log of n2 and n3 is ahead of that of n2, whose configuration is {voters n1 n2 n3}\n"
      "n3 has no entry 3: its log ends at index 0\n"},
     {voter_has_lost_its_entry,
      "leader-completeness/elected-without-entry\n"

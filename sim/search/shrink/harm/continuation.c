@@ -1,19 +1,17 @@
-/* confirmation.c - writes continuations, and tries them as candidates of the shrinker.
+/* continuation.c - writes continuations, and tries them as candidates of the shrinker.
  *
  *     recorded actions | separate the voters | elect the witness | write there | ask the rival
  *
  * Which packets must arrive, and which nodes must lose their unsynced writes, depends on the bug. Each
  * variant therefore draws its optional statements at random. */
-#include "confirmation.h"
+#include "continuation.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "base/common/hash.h"
 #include "base/common/node_set.h"
-#include "run/scenario/check_list.h"
-#include "run/scenario/scenario_parse.h"
-#include "search/shrink/explain/annotate.h"
+#include "node/catalog/node_pair.h"
 #include "search/shrink/record/recording.h"
 
 enum { VARIANTS = 256, COMMANDS = 3 };
@@ -149,27 +147,15 @@ static size_t write_variant(struct shrinker *k, const void *plan, size_t variant
     return shrink_close_gaps(k, (size_t)(w.next - k->candidate));
 }
 
-/* ---- preparing ---- */
-
-/* The rules on logs cannot follow a run past every warning, so the level is 1. A panic is left out,
- * because it would show another bug. Returns false if the user has disabled all outcomes. */
-static bool keep_only_outcomes(struct scenario *s) {
-    struct scenario_error unused;
-    const check_set outcomes =
-        check_list_read(s) & (check_bit(CHECK_STATE_MACHINE_SAFETY) |
-                              check_bit(CHECK_ACKNOWLEDGED) | check_bit(CHECK_LINEARIZABLE_READS));
-    scenario_remove(s, FORM_CHECK);
-    scenario_remove(s, FORM_CHECK_NOT);
-    size_t head = 0, count = s->statement_count;
-    while (head < count && grammar_table[s->statements[head].form].kind == KIND_HEAD) head++;
-    scenario_parse_line(s, "set observe role", &unused);
-    check_list_add(s, outcomes);
-    for (size_t added = s->statement_count - count; added > 0; added--) {
-        const struct statement moved = s->statements[--s->statement_count];
-        scenario_insert(s, head, &moved);
-    }
-    return outcomes != 0;
+static size_t write_liveness(struct shrinker *k, const void *plan, size_t variant) {
+    const size_t count = ((const struct continuation *)plan)->recorded;
+    (void)variant;
+    shrink_copy(k);
+    k->candidate[count] = (struct statement){.form = FORM_LIVENESS};
+    return count + 1;
 }
+
+/* ---- preparing ---- */
 
 static void drop_repeated_times(struct scenario *s) {
     uint64_t now_us = 0;
@@ -182,9 +168,8 @@ static void drop_repeated_times(struct scenario *s) {
 }
 
 /* The cluster is at the warning. A state machine draws the texts of commands with recorded names. */
-static struct continuation make_plan(const struct shrinker *k, const struct violation *v,
+static struct continuation make_plan(const struct cluster *c, const struct violation *v,
                                      struct scenario *s) {
-    const struct cluster *c = k->simulator->cluster;
     struct continuation p = {.witness = v->election.winner,
                              .rival = v->election.rival,
                              .voters = v->election.voters | node_bit(v->election.winner),
@@ -199,8 +184,8 @@ static struct continuation make_plan(const struct shrinker *k, const struct viol
         p.lease_us = 2 * (uint64_t)c->config.election_us_max;
     for (int i = 0; i < COMMANDS; i++) {
         char name[24];
-        const int length =
-            snprintf(name, sizeof name, shrink_has_machine(k) ? "c0.100000%d" : "\"y=%d\"", i + 1);
+        const int length = snprintf(name, sizeof name,
+                                    node_has_machine(c->impl) ? "c0.100000%d" : "\"y=%d\"", i + 1);
         p.commands[i] = scenario_add_text(s, name, (size_t)length);
     }
     return p;
@@ -214,78 +199,34 @@ static size_t find_read(const struct scenario *s, const struct violation *v) {
     return 0;
 }
 
-/* ---- the result ---- */
+/* ---- the search ---- */
 
-/* Added statements have later line numbers than `last_line`. A lease ends only with both the partition and the time, so these stay. */
-static void drop_needless(struct shrinker *k, uint32_t last_line) {
-    for (size_t i = k->scenario.statement_count; i-- > 0;) {
-        const struct statement *s = &k->scenario.statements[i];
-        if (i >= k->scenario.statement_count || s->line <= last_line) continue;
-        if (s->form == FORM_NONE || s->form == FORM_PARTITION) continue;
-        shrink_copy(k);
-        k->candidate[i].form = FORM_REMOVED;
-        shrink_try_copy(k);
-    }
-}
-
-static void mark_continuation(struct scenario *s, uint32_t last_line) {
-    static const char words[] = "The continuation begins here.";
-    const struct statement mark = {.has_comment = true,
-                                   .comment = scenario_add_text(s, words, strlen(words))};
-    size_t i = 0;
-    while (i < s->statement_count && s->statements[i].line <= last_line) i++;
-    if (i < s->statement_count) scenario_insert(s, i, &mark);
-}
-
-/* The messages of state-machine-safety name commands, but not what their clients were told. */
-static void describe_harm(const struct shrinker *k, struct violation *warning) {
-    const struct violation *v = &k->final.violation;
-    const struct client_history *h = &k->player.history;
-    struct text t = text_begin(warning->harm, sizeof warning->harm);
-    for (uint32_t i = 0; i < h->command_count && v->check == CHECK_STATE_MACHINE_SAFETY; i++) {
-        const char *name = scenario_text(&k->scenario, h->commands[i].name);
-        if (!h->commands[i].is_acknowledged ||
-            memmem(v->strings, sizeof v->strings, name, strlen(name) + 1) == NULL)
-            continue;
-        text_add(&t, "a client was told that ");
-        text_add_printable(&t, name);
-        text_add(&t, " had succeeded; then ");
-        break;
-    }
-    text_add(&t, "%s", v->text);
-}
-
-static bool try_variants(struct shrinker *k, const struct continuation *p) {
-    const uint32_t last_line = k->line_last;
-    if (shrink_search(k, write_variant, p, 0, VARIANTS) == VARIANTS) return false;
-    drop_needless(k, last_line);
-    if (!annotate_scenario(k, false) || !signature_matches(&k->final, &k->failure)) return false;
-    mark_continuation(&k->scenario, last_line);
-    return true;
-}
-
-bool confirmation_search(struct shrinker *k, const struct scenario *shrunk, struct budget *budget,
-                         struct violation *warning, struct scenario *out) {
-    const struct known_list *known = k->failure.known;
+bool continuation_search(struct shrinker *k, struct simulator *simulator,
+                         const struct scenario *run, const struct signature *wanted,
+                         struct budget *budget, struct scenario *out) {
+    struct passed_warning *warning = simulator->warning;
     struct recording r;
-    recording_with_names(k->simulator, shrunk, &r);
-    struct continuation p = make_plan(k, warning, &r.scenario);
-    const bool has_outcomes = keep_only_outcomes(&r.scenario);
+    simulator->warning = NULL;
+    recording_with_names(simulator, run, &r);
+    simulator->warning = warning;
+    struct continuation p = make_plan(simulator->cluster, &r.failure.violation, &r.scenario);
+    const bool has_ended = scenario_find(&r.scenario, FORM_LIVENESS) != NULL;
     drop_repeated_times(&r.scenario);
-    shrink_begin(k, k->simulator, k->reference, &r.scenario, NULL, budget);
+    k->options = (struct pass_options){0};
+    shrink_begin(k, simulator, k->reference, &r.scenario, NULL, budget);
+    k->failure = *wanted;
+    k->events = 0; /* A continuation may be much longer than its run. */
     p.recorded = k->scenario.statement_count;
+    p.read = find_read(&k->scenario, &r.failure.violation);
     const size_t written_max = 48 + 2 * (size_t)node_set_count(p.all);
-    bool has_room = !k->scenario.has_failed && k->candidate != NULL && k->played != NULL;
+    bool has_room =
+        !has_ended && !k->scenario.has_failed && k->candidate != NULL && k->played != NULL;
     for (size_t i = 0; has_room && i < written_max; i++) has_room = shrink_grow(k);
-    if (has_outcomes && has_room) {
-        k->failure = (struct signature){.is_found = true, .is_any_outcome = true, .known = known};
-        k->original_faults = 0;
-        k->options.counts_packets = k->options.shows_elections = false;
-        p.read = find_read(&k->scenario, warning);
-        warning->confirmation = try_variants(k, &p) ? CONFIRMED : CONFIRMATION_FAILED;
-    }
-    if (warning->confirmation == CONFIRMED) describe_harm(k, warning);
+    const bool is_found =
+        has_room &&
+        ((p.witness != 0 && shrink_search(k, write_variant, &p, 0, VARIANTS) < VARIANTS) ||
+         shrink_search(k, write_liveness, &p, 0, 1) == 0);
     *out = shrink_end(k);
-    if (warning->confirmation != CONFIRMED) scenario_free(out);
-    return warning->confirmation == CONFIRMED;
+    if (!is_found) scenario_free(out);
+    return is_found;
 }
