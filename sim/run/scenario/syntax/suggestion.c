@@ -303,6 +303,8 @@ static int write_form(struct fit f, enum form form, struct text *out) {
     struct statement s = {0};
     if (t.is_cut || !f.read(reader_of(&f, line), &s) || s.form != form) return 0;
     if (s.hold_us != 0 && statement_has(&s, TRAIT_ENDING)) return 0;
+    if (form == FORM_NO_GROWTH && (s.clause != CLAUSE_EXPECT || s.clause_us == 0 || s.hold_us != 0))
+        return 0;
     if (f.reader->is_manual ? statement_needs_time(&s) : form == FORM_HOLD) return 0;
     text_add(out, "%s  # %s%s\n", line, s.clause == CLAUSE_REFUTE ? "not: " : "", f.row->meaning);
     add_further_lines(&f, line, out);
