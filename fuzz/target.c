@@ -110,6 +110,11 @@ static void parse_check(const char *name, check_set *checks) {
     else reject("check", name, "expected paper, or one of 'raftsim list checks'");
 }
 
+static void parse_ignored(const char *signature) {
+    const char *problem = ignored_parse(&target.ignored, signature);
+    if (problem != NULL) reject("signature", signature, problem);
+}
+
 static void parse_option(char *argument, check_set *checks) {
     char *node = value_of(argument, "--node="), *request = value_of(argument, "--request=");
     char *check = value_of(argument, "--check="), *pattern = value_of(argument, "--accept=");
@@ -120,6 +125,8 @@ static void parse_option(char *argument, check_set *checks) {
     if (node != NULL) target.node = node;
     if (request != NULL) target.request = request;
     if (check != NULL) parse_check(check, checks);
+    const char *signature = value_of(argument, "--ignore=");
+    if (signature != NULL) parse_ignored(signature);
     if (pattern != NULL) accepted[accepted_count++].pattern = pattern;
     if (conditions != NULL) parse_conditions(conditions);
     if (strcmp(argument, "--harmless") == 0) {

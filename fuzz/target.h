@@ -5,6 +5,7 @@
  *     --node=NAME        the node, as in a saved run (default: $RAFTSIM_NODE, or raft)
  *     --request=TEXT     the values of --nodes and --set, as in input.h
  *     --check=NAME       enables only the named checks, or the rules of `paper`; may be repeated
+ *     --ignore=SIGNATURE lets a run continue past such a violation; may be repeated
  *     --accept=PATTERN   counts a violation with such a signature, and continues; may be repeated
  *     --when=CONDITIONS  limits the preceding --accept to runs that meet them (known_condition.h)
  *     --harmless         lets a run continue past what the preceding --accept accepts

@@ -35,11 +35,11 @@ finds 'A repeated batch deletes committed entries' 'explain log-retention/commit
 finds 'A reply of an earlier term' @never-stored --nodes 5
 injected_bug_is_found 1..500 refuses-at-leader-change acknowledged/refused-but-executed
 
-# Half of four voters commit. That has the signature of a known finding, but not its conditions.
+# One of three voters commits. That has the signature of a known finding, but not its conditions.
 mkdir changed
 cp -R "$node.d/pysyncobj" changed
-sed -i '/if self.__raftMatchIndex\[node\] >= commitIdx:/,/break/s/count <= /count < /' changed/pysyncobj/syncobj.py
+sed -i '/if self.__raftMatchIndex\[node\] >= commitIdx:/,/break/s/count <= /count + 1 <= /' changed/pysyncobj/syncobj.py
 ! cmp -s changed/pysyncobj/syncobj.py "$node.d/pysyncobj/syncobj.py" || fail "the edit no longer applies to syncobj.py"
-"$here/build.sh" half --path changed
-expect 1 "needs 'voters>=5'" run --node ./half --known "$here/known.txt" --seeds 1..500 --no-shrink
+"$here/build.sh" minority --path changed
+expect 1 "needs 'voters>=5'" run --node ./minority --known "$here/known.txt" --seeds 1..500 --no-shrink
 older_findings_reproduce

@@ -48,6 +48,8 @@ for file in plans lists; do has $file "--node=raft --request=4..6 --check=vote-o
 lacks out "held:" # These targets count no case.
 expect 0 "only the rules that assume no design" fuzz --time 9s --check paper --warnings-as-errors
 for file in plans lists; do has $file --check=paper; done
+expect 0 "ignored signatures: vote-once/vote-forgotten" fuzz --time 9s --ignore vote-once/vote-forgotten --ignore log-retention/committed-entry-deleted@at-restart
+for file in plans lists; do has $file "--ignore=vote-once/vote-forgotten --ignore=log-retention/committed-entry-deleted@at-restart"; done
 expect 0 "224 passed" fuzz --time 9s -j 3
 has lists --beside=3
 expect 0 "64 passed" fuzz --time 9s --set heartbeat=20ms --machine bank

@@ -18,6 +18,7 @@ expect 0 "not checked: election safety (no leader was seen with a rival" fuzz --
 PYTHONPATH=$root/tests python3 -m support.nodes "$root/tests/checks/paper_set" pre_vote_in_vote unusual.so
 expect 1 "violation vote-once" fuzz --node ./unusual.so --no-shrink
 exits 0 fuzz --node ./unusual.so --time 3s --check paper
+expect 0 "ignored signatures: vote-once/vote-changed" fuzz --node ./unusual.so --time 3s --ignore vote-once/vote-changed
 exits 0 fuzz "$root/examples/partition.scn" --node ./unusual.so --time 3s --check paper
 expect 1 "violation committed-durability" fuzz --node hosted:C05 --check paper
 

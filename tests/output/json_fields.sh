@@ -56,6 +56,7 @@ for type in finding action error summary scenario held situation machine-test kn
         esac
         case $type in finding | scenario) echo logs ;; esac # tests/findings/finding_logs checks it.
         case $type in finding | scenario) echo log_lines ;; esac # tests/findings/node_output checks it.
+        case $type in finding | scenario) echo breach ;; esac # tests/findings/adapter_mistakes checks it.
         # tests/fuzzing/fuzz_near.sh checks these.
         case $type in
         finding) printf '%s\n' start differences ;;

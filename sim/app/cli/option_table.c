@@ -489,7 +489,7 @@ const struct option_row option_table[] = {
            CUSTOM("A,B  all,-A", set_named_checks, a_check_list)),
     OPTION(CHECKS, "check", "check-node", "enable only the rules that assume no design",
            CUSTOM("paper", set_paper, "'paper'")),
-    OPTION(CHECKS, "ignore", "run replay check-node",
+    OPTION(CHECKS, "ignore", "run replay fuzz check-node",
            "continue past violations with this signature; may be repeated",
            CUSTOM("SIGNATURE", set_ignore, "one of 'raftsim list ignorable'"),
            .is_reproduced = true),

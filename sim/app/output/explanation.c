@@ -98,8 +98,9 @@ const char *explanation_of_class(enum message_id message) {
     case CLASS_AVAILABILITY:
         return "this rule protects availability or speed; Raft is safe without it";
     case CLASS_RETIRED: return "this version no longer has that rule, but files may still name it";
-    case CLASS_OUTCOME:
-    case CLASS_INTERFACE: return NULL;
+    case CLASS_INTERFACE:
+        return "this is a breach of an interface of raftsim; Raft's rules may still hold";
+    case CLASS_OUTCOME: return NULL;
     }
     assert(false);
     return NULL;

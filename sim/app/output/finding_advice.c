@@ -110,12 +110,6 @@ void advice_add_way_out(struct text *t, const struct violation *v) {
     else if (safe_design(v) != NULL)
         text_add(t, "if %s, run with --ignore %s", safe_design(v),
                  message_signature(v->message).text);
-    else if (v->message == MESSAGE_TOO_FEW_COPIES && v->needs_harm && v->election.winner == 0 &&
-             advice_cause(v) == NULL)
-        text_add(t,
-                 "if your design commits with fewer copies, which overlap every election quorum, "
-                 "declare its quorum sizes in commit_quorum, or run with --ignore %s",
-                 message_signature(v->message).text);
     else if (violation_is_unproved(v))
         text_add(t, "if your design makes this step safe, run with --ignore %s",
                  message_signature(v->message).text);

@@ -18,6 +18,10 @@ static void put_crash(struct json_writer *w, const struct outcome *f) {
     json_put_string(w, "assertion", f->assertion[0] != 0 ? f->assertion : NULL);
 }
 
+static bool is_breach(const struct violation *v) {
+    return v != NULL && v->is_found && message_table[v->message].class == CLASS_INTERFACE;
+}
+
 void finding_put_signature(struct json_writer *w, const struct outcome *f) {
     char signature[OUTCOME_SIGNATURE_MAX] = "";
     if (f != NULL) outcome_signature(f, signature);
@@ -27,6 +31,7 @@ void finding_put_signature(struct json_writer *w, const struct outcome *f) {
     if (f != NULL) violation_put_evidence(w, "evidence", outcome_violation(f));
     else json_put_string(w, "evidence", NULL);
     if (f != NULL) violation_put_harm(w, outcome_violation(f));
+    if (f != NULL && is_breach(outcome_violation(f))) json_put_bool(w, "breach", true);
 }
 
 void finding_put_node_output(struct json_writer *w, const char *backtrace, const char *log_lines) {

@@ -8,7 +8,7 @@
 /* Prints the record on stdout. REQUIRES: description and trace are NULL if they are empty. */
 void finding_print_json(const struct finding *f);
 
-/* Writes the JSON members "signature", "variant", "fields" and "evidence", which are null for NULL. */
+/* Writes the JSON members "signature", "variant", "fields" and "evidence", which are null for NULL, and any "breach". */
 void finding_put_signature(struct json_writer *w, const struct outcome *outcome);
 /* Writes `backtrace` and `log_lines`, unless they are empty. The lines may be NULL. */
 void finding_put_node_output(struct json_writer *w, const char *backtrace, const char *log_lines);

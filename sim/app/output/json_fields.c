@@ -22,6 +22,7 @@ static const struct field finding_rows[] = {
      "its `type`, `key`, `value`, `result`, `first_step` and `last_step`, and any `expected`, "
      "`watch`, `revision` and `store_revision`; an unknown step or node is "
      "`null`"},
+    {"breach", "`true` if the node has broken an interface of raftsim; absent otherwise"},
     {"text", "the message, whose wording may change"},
     {"seed, nodes, step, digest", "the run, and where it ended"},
     {"profile", "the kind of run that the seed has in a campaign, or `null`"},
@@ -305,6 +306,7 @@ static const struct field scenario_rows[] = {
      "have not given its rule"},
     {"nondeterminism", "after a failure whose repetition differed: as for a finding"},
     {"harm, harm_signature, searched_runs, searched_steps", "for an early warning: as for a finding"},
+    {"breach", "as for a finding"},
     {"check, signature, variant, fields, evidence, cause",
      "after a failure: as for a finding; `null` if it is only an unmet expectation"},
     {0},

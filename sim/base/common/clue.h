@@ -41,6 +41,10 @@ enum clue {
     CLUE_SNAPSHOT_TERM,  /* The entry at the index of a snapshot has another term. */
     CLUE_SNAPSHOT_STATE, /* A snapshot has the state of another index. */
     CLUE_NO_OWN_COMMIT,  /* The leader has committed no entry of its term. */
+    CLUE_OTHER_MEMBERS,  /* A follower shows other members than its leader for one entry. */
+
+    /* Reads. */
+    CLUE_LEADER_AHEAD, /* A follower has served it on a packet of a leader whose state was new enough. */
 
     CLUE_RUNNING, /* The failing step is no start of a node. */
 

@@ -89,7 +89,7 @@ void checks_reset(struct checks *k, check_set enabled, const struct cluster_conf
     k->miss.state = MISS_NONE;
     k->unseen = (struct unseen_cluster){0};
     k->has_changed_vote = k->has_prevote = k->has_lease_read = false;
-    k->has_early_commit = false;
+    k->has_early_commit = k->has_commit_without_quorum = false;
     k->names = (struct operation_names){0};
     memset(k->clients, 0, sizeof k->clients);
     for (uint32_t client = 0; client <= CONFIG_CLIENTS_MAX; client++)

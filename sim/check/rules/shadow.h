@@ -274,9 +274,10 @@ struct checks {
     struct proposal proposals[CONFIG_CLIENTS_MAX + 1][CHECK_PROPOSALS_MAX];
     /* A node has replaced its vote. If the run continues, that field may hold more than votes, so no rule rests on it. */
     bool has_changed_vote;
-    bool has_early_commit; /* A leader has committed before its own sync. */
-    bool has_prevote;      /* A packet has promised a pre-vote. */
-    bool has_lease_read;   /* A leader has served a read under its lease. */
+    bool has_early_commit;          /* A leader has committed before its own sync. */
+    bool has_commit_without_quorum; /* A rule has accepted fewer copies (safe_copies.h). */
+    bool has_prevote;               /* A packet has promised a pre-vote. */
+    bool has_lease_read;            /* A leader has served a read under its lease. */
     struct client_checker outcomes;
     struct kv_checker store;
     struct miss miss;

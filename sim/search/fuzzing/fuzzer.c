@@ -89,6 +89,16 @@ static void add_libfuzzer_options(struct arguments *a, const struct fuzzer_optio
     add(a, "-seed=%u", options->seed);
 }
 
+static void add_ignored(struct arguments *a, const struct ignored *ignored) {
+    for (uint32_t i = 0; i < ignored->count; i++) {
+        char signature[IGNORED_SIGNATURE_SIZE];
+        struct text t = text_begin(signature, sizeof signature);
+        ignored_add_signature(&t, ignored->items[i]);
+        if (ignored->items[i].message == IGNORED_OUTSIDE_PAPER) add(a, "--check=paper");
+        else add(a, "--ignore=%s", signature);
+    }
+}
+
 static void add_target_options(struct arguments *a, const struct fuzzer_options *options) {
     char request[INPUT_REQUEST_SIZE];
     input_request_format(options->campaign, request);
@@ -97,7 +107,7 @@ static void add_target_options(struct arguments *a, const struct fuzzer_options 
     add(a, "--request=%s", request);
     for (int i = 0; i < CHECK_COUNT && options->campaign->enabled != CHECK_ALL; i++)
         if (options->campaign->enabled >> i & 1) add(a, "--check=%s", check_table[i].name);
-    if (ignored_selects_paper(&options->campaign->ignored)) add(a, "--check=paper");
+    add_ignored(a, &options->campaign->ignored);
     if (options->has_named_starts) add(a, "--named");
     if (options->keeps_going) add(a, "--keep-going");
     if (options->other_fuzzers > 0) add(a, "--beside=%u", options->other_fuzzers);

@@ -14,7 +14,6 @@ NODES_PER_PROCESS = 32  # A process can load only so many dialects.
 UNSEEN = "commit-quorum/announces-(too-early|old-term)@majority-unseen"
 # The signatures that a safe design may get, and the words by which their findings name it.
 DESIGNS = {
-    "flexible-quorums": (f"commit-quorum/announces-(too-early|old-term)@half-of-voters|{UNSEEN}", "half of an even number of voters"),
     "follower-commits": (UNSEEN, "from its followers"),
     "adopts-commit": (UNSEEN, "from its followers"),
     "relays": (UNSEEN, "through a relay"),

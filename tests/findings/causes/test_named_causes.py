@@ -19,10 +19,12 @@ HEADS = [dict(re.findall(r"(?m)^([\w.-]+): (.*)", path.read_text().partition("\n
 
 # A node and its scenario, for each cause that no scenario of a mutant shows.
 EXAMPLES = {
+    "batched-entry": ("../adapter_mistakes/batch.patch", "../adapter_mistakes/batch.scn"),
     "carried-vote": ("../cited_causes/carried_vote.patch", "../cited_causes/carried_vote.scn"),
     "counted-non-voter": ("counts_learners.patch", "counted-non-voter.scn"),
     "counted-rejection": ("../../faults/short_windows/counts_rejection.patch", "counted-rejection.scn"),
     "early-change": ("hosted:M01", "early-change.scn"),
+    "entry-members": ("../adapter_mistakes/other_members.patch", "../adapter_mistakes/other_members.scn"),
     "ignored-error": ("../cited_faults/ignores_errors.patch", "../cited_faults/ignores_errors.scn"),
     "kept-match": ("hosted:R17", "kept-match.scn"),
     "kept-role": ("../../checks/wrong_nodes/leader_takes_term.patch", "kept-role.scn"),
@@ -31,6 +33,7 @@ EXAMPLES = {
     "old-request": ("obeys_old_leader.patch", "old-request.scn"),
     "old-snapshot": ("../../checks/wrong_nodes/rolls_back.patch", "old-snapshot.scn"),
     "open-requests": ("../../checks/requests_end/forgets_commands.patch", "open-requests.scn"),
+    "relayed-read": ("../adapter_mistakes/relayed_read.patch", "../adapter_mistakes/relayed_read.scn"),
     "reused-read-id": ("../../faults/adversary/reused_read_numbers.patch", "reused-read-id.scn"),
     "snapshot-index": ("hosted:S07", "snapshot-index.scn"),
     "snapshot-term": ("current_term_in_snapshot.patch", "snapshot-term.scn"),

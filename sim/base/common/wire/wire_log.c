@@ -5,6 +5,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "base/common/hash.h"
+
 /* As in the Raft paper, a heartbeat is an append without entries. Kinds of one type are adjacent. */
 static const char *const types[WIRE_KIND_COUNT] = {[WIRE_PRE_VOTE] = "pre-vote",
                                                    [WIRE_PRE_VOTE_REPLY] = "pre-vote-reply",
@@ -19,11 +21,13 @@ static const char *const types[WIRE_KIND_COUNT] = {[WIRE_PRE_VOTE] = "pre-vote",
 void wire_log_clear(struct wire_log *log) {
     log->last = log->messages.count = log->entries.count = 0;
     memset(log->totals, 0, sizeof log->totals);
+    key_map_clear(&log->arrived);
 }
 
 void wire_log_free(struct wire_log *log) {
     free(log->messages.items);
     free(log->entries.items);
+    key_map_free(&log->arrived);
 }
 
 struct wire_entry *wire_log_add_entries(struct wire_log *log, struct wire_message *m) {
@@ -48,6 +52,28 @@ void wire_log_reverse(struct wire_log *log, wire_id first) {
         all[first] = all[last];
         all[last] = moved;
     }
+}
+
+static struct map_key contents_at(const struct wire_log *log, const struct wire_message *m,
+                                  node_id node) {
+    uint64_t head[] = {m->kind, m->index, m->index_term, m->commit};
+    uint64_t hash = hash_words(0, head, sizeof head / sizeof head[0]);
+    for (uint32_t i = 0; i < m->entry_count; i++)
+        hash = hash_apply(hash, wire_entry_at(log, m, i)->term, wire_entry_at(log, m, i)->hash);
+    return (struct map_key){{node, m->term, hash}};
+}
+
+void wire_log_note_arrival(struct wire_log *log, wire_id id) {
+    const struct wire_message *m = wire_at(log, id);
+    if (wire_is_of_leader(m))
+        key_map_at(&log->arrived, contents_at(log, m, m->target), sizeof(bool));
+}
+
+void wire_log_mark_if_relayed(struct wire_log *log, wire_id id) {
+    struct wire_message *m = (struct wire_message *)log->messages.items + id;
+    m->is_relayed =
+        wire_is_of_leader(m) &&
+        key_map_find(&log->arrived, contents_at(log, m, m->source), sizeof(bool)) != NULL;
 }
 
 static void add_entry(struct text *t, const char *before, uint64_t term, uint64_t index) {

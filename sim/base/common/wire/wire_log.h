@@ -9,6 +9,7 @@
 
 #include "base/common/sparse_array.h"
 #include "base/common/text.h"
+#include "key_map.h"
 #include "raftsim/node.h"
 
 /* sdk/server/decoders/decoder_host.py has the same numbers. */
@@ -38,6 +39,7 @@ struct wire_message {
     node_id source, target;
     bool is_granted; /* Only a reply to a vote or a pre-vote sets it. */
     bool is_resent;  /* TCP has repeated the bytes of an earlier message. */
+    bool is_relayed; /* The same message of a leader had reached its sender before. */
     uint64_t step;
     uint64_t term; /* A pre-vote and its reply have the term that the election would begin. */
     /* The last entry of a candidate or a snapshot, or the entry before those of an append. An acceptance has the
@@ -58,6 +60,7 @@ struct wire_log {
     wire_id last;
     struct sparse_array messages, entries;
     uint64_t totals[WIRE_KIND_COUNT]; /* Resent messages are left out. */
+    struct key_map arrived; /* The messages of leaders, by their target and their contents. */
 };
 
 /* What a node offers if its packets can be decoded. */
@@ -79,6 +82,10 @@ struct wire_entry *wire_log_add_entries(struct wire_log *log, struct wire_messag
 wire_id wire_log_add(struct wire_log *log, struct wire_message message);
 /* Reverses the order of the messages from `first` on. */
 void wire_log_reverse(struct wire_log *log, wire_id first);
+
+/* A message names no author, so only its contents can show that its sender has passed it on. */
+void wire_log_note_arrival(struct wire_log *log, wire_id id);
+void wire_log_mark_if_relayed(struct wire_log *log, wire_id id);
 
 /* The results of these two are valid until the log grows. */
 static inline const struct wire_message *wire_at(const struct wire_log *log, wire_id id) {

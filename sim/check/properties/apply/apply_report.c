@@ -78,6 +78,17 @@ void apply_report_order(struct checks *k, const struct observation *o) {
     cite_application(k, o);
 }
 
+void apply_report_batch(struct checks *k, const struct observation *o,
+                        const struct node_entry *second) {
+    const uint64_t index = o->fact->u.applied.index;
+    check_fail(&k->found, MESSAGE_HOST_SHARED_INDEX, .node = o->node, .index = index,
+               .entry = entry_text(k, &o->fact->u.applied.entry).text,
+               .other_entry = entry_text(k, second).text);
+    cite_application(k, o);
+    cite_origin(k, origin_now(k, o), "applied %s at index %llu", entry_text(k, second).text,
+                (ull)cluster_own_index(k->cluster, index));
+}
+
 /* True if a snapshot has taken commands out of the node's state machine that are still missing. */
 static bool is_rewound(const struct checks *k, const struct node_shadow *n) {
     uint64_t from = n->provenance.rewind.from;

@@ -10,6 +10,8 @@
 /* ---- FACT_APPLY, before the applied index of the shadow changes ---- */
 
 void apply_report_order(struct checks *k, const struct observation *o);
+void apply_report_batch(struct checks *k, const struct observation *o,
+                        const struct node_entry *second);
 void apply_report_result(struct checks *k, const struct observation *o);
 void apply_report_different(struct checks *k, const struct observation *o);
 /* `skipped` is the last index before the applied one at which a command was executed. */

@@ -45,6 +45,20 @@ static bool may_be_committed_unseen(const struct checks *k, const struct observa
                      unseen_may_have_committed(k, o, index, &term));
 }
 
+/* Returns the next application of the step if it has another command at the same index. It is judged in advance, because
+ * the entry of a batch may show either command. */
+static const struct fact *find_same_index(const struct observation *o) {
+    const struct fact *first = o->fact;
+    for (const struct fact *f = first + 1; f < o->step->facts + o->step->fact_count; f++) {
+        if (f->type == FACT_RESTORE) break;
+        if (f->type != FACT_APPLY) continue;
+        const bool is_batch = f->u.applied.index == first->u.applied.index &&
+                              f->u.applied.entry.command != first->u.applied.entry.command;
+        return is_batch ? f : NULL;
+    }
+    return NULL;
+}
+
 /* The first node that applies an index decides what is there, including the gap before it. */
 bool check_apply_command(struct checks *k, const struct observation *o) {
     const struct node_shadow *n = &k->nodes[o->node];
@@ -53,6 +67,8 @@ bool check_apply_command(struct checks *k, const struct observation *o) {
     uint64_t index = o->fact->u.applied.index, previous = n->applied;
     if (!is_in_reach(k, index)) return false;
     count_case(k, CASE_APPLICATION);
+    const struct fact *second = find_same_index(o);
+    if (second != NULL) apply_report_batch(k, o, &second->u.applied.entry);
     if (index <= previous) {
         apply_report_order(k, o);
         return false;

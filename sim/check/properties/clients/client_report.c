@@ -94,6 +94,17 @@ static void cite_floor(struct checks *k, const struct observation *o,
     }
 }
 
+/* A follower that waits for no read index may only be relaying what its leader has read. */
+static void cite_leader_ahead(struct checks *k, const struct observation *o, uint64_t position) {
+    const node_id source = origin_now(k, o).source;
+    if (!leaders_has(k, o->after->term, source) || k->nodes[source].applied < position ||
+        o->fact->u.read.read_index != 0)
+        return;
+    check_clue(&k->found, CLUE_LEADER_AHEAD, true);
+    check_cite(&k->found, 0, source, "the state machine of its leader n%u has reached index %llu",
+               source, (ull)cluster_own_index(k->cluster, k->nodes[source].applied));
+}
+
 void client_report_stale_read(struct checks *k, const struct observation *o, uint64_t index,
                               struct client_verdict verdict) {
     uint64_t handle = o->fact->u.read.handle;
@@ -120,6 +131,7 @@ void client_report_stale_read(struct checks *k, const struct observation *o, uin
     cite_origin(k, origin_now(k, o), "served the read %s%s with the commands up to index %llu",
                 operation_text(k, handle).text, o->fact->u.read.is_lease ? " under its lease" : "",
                 (ull)cluster_own_index(k->cluster, index));
+    cite_leader_ahead(k, o, floor->position);
 }
 
 void client_report_read_index(struct checks *k, const struct observation *o,

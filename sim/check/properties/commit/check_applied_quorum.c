@@ -9,6 +9,7 @@
 #include "cluster/world/probe.h"
 #include "commit_report.h"
 #include "inferred_commit.h"
+#include "safe_copies.h"
 
 static bool is_in_view(const struct checks *k, node_id id, uint64_t index, uint64_t command) {
     const struct log_shadow *log = &k->nodes[id].memory;
@@ -59,5 +60,6 @@ void check_applied_quorum(struct checks *k, const struct observation *o) {
             if (is_quorum(k, o, durable)) return;
             if (is_in_probe(c, id, index, command)) durable |= node_bit(id);
         }
-    if (!is_quorum(k, o, durable)) commit_report_applied(k, o, durable);
+    if (!is_quorum(k, o, durable) && !safe_copies_suffice(k, o->node, index, durable))
+        commit_report_applied(k, o, durable);
 }

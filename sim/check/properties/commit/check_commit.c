@@ -10,11 +10,19 @@
 #include "check/rules/evidence/provenance.h"
 #include "commit_report.h"
 #include "inferred_commit.h"
+#include "safe_copies.h"
 
 static bool has_room(struct checks *k, uint64_t index) {
     if (index - k->tree.base < TREE_INDEXES_MAX) return true;
     findings_reach_limit(&k->found, "the committed chain is full");
     return false;
+}
+
+/* True if the copies protect the entry at the node's commit index. */
+static bool are_enough(struct checks *k, const struct observation *o, uint64_t oldest,
+                       node_set copies) {
+    return shadow_is_quorum_since(k, o->node, oldest, QUORUM_COMMIT, copies) ||
+           safe_copies_suffice(k, o->node, o->after->commit, copies);
 }
 
 /* ---- an early commit ----
@@ -44,13 +52,11 @@ static bool needs_own_probe(const struct checks *k, const struct observation *o)
     return may_be_early(k, o) && o->step->effects->packet_count == 0;
 }
 
-/* `durable` is no quorum. Returns true if the commit is only early. The node may have used a part of it that is safe. */
+/* `durable` is not enough. Returns true if the commit is only early. The node may have used a part of it that is safe. */
 static bool postpone_if_early(struct checks *k, const struct observation *o, uint64_t oldest,
                               node_set durable) {
     struct node_shadow *n = &k->nodes[o->node];
-    if (!may_be_early(k, o) ||
-        !shadow_is_quorum_since(k, o->node, oldest, QUORUM_COMMIT, durable | node_bit(o->node)))
-        return false;
+    if (!may_be_early(k, o) || !are_enough(k, o, oldest, durable | node_bit(o->node))) return false;
     const uint64_t used = used_index(k, o), index = o->after->commit;
     const uint64_t term = record_of(k, shadow_at(&n->memory, index))->term;
     k->has_early_commit = true;
@@ -101,14 +107,14 @@ static node_set probed_on(struct checks *k, const struct observation *o, tree_id
     return set;
 }
 
-/* A lost disk may have held the entry, but it counts only if the intact copies are no quorum. */
+/* A lost disk may have held the entry, but it counts only if the intact copies are not enough. */
 static node_set copies_of_commit(struct checks *k, const struct observation *o, tree_id record,
                                  uint64_t oldest) {
     node_set intact =
         sees(k, SEES_DISK)
             ? durable_copies(k, cluster_ids(o->cluster) & ~durable_excusable(k), record)
             : probed_on(k, o, record, oldest);
-    if (shadow_is_quorum_since(k, o->node, oldest, QUORUM_COMMIT, intact)) return intact;
+    if (are_enough(k, o, oldest, intact)) return intact;
     return intact | durable_excused(k, MESSAGE_TOO_FEW_COPIES);
 }
 
@@ -149,7 +155,7 @@ static bool is_below_safe_index(struct checks *k, const struct observation *o) {
     node_set known = node_bit(o->node);
     FOR_EACH_NODE (id, cluster_ids(o->cluster) & ~known)
         if (may_have_acknowledged(k, o, id, own.index)) known |= node_bit(id);
-    return inferred_commit_is_quorum(k, own, known) && inferred_commit_is_possible(k, own);
+    return inferred_commit_is_protected(k, own, known) && inferred_commit_is_possible(k, own);
 }
 
 static void check_quorum(struct checks *k, const struct observation *o) {
@@ -163,8 +169,7 @@ static void check_quorum(struct checks *k, const struct observation *o) {
         !may_have_adopted_commit(k, o) && !is_below_safe_index(k, o))
         commit_report_old_term(k, o, record);
     node_set durable = copies_of_commit(k, o, record, oldest);
-    if (!shadow_is_quorum_since(k, o->node, oldest, QUORUM_COMMIT, durable) &&
-        !postpone_if_early(k, o, oldest, durable))
+    if (!are_enough(k, o, oldest, durable) && !postpone_if_early(k, o, oldest, durable))
         commit_report_too_few_copies(k, o, index, shadow_acting(k, o->node), durable);
 }
 
@@ -179,7 +184,8 @@ static void check_applied_change(struct checks *k, const struct observation *o) 
     if (index <= k->chain.last || index <= log->base) return;
     node_set durable = durable_copies(k, cluster_ids(o->cluster), shadow_at(log, index));
     if (!shadow_is_quorum_between(k, o->node, o->previous_config_index, index - 1, QUORUM_COMMIT,
-                                  durable))
+                                  durable) &&
+        !safe_copies_suffice(k, o->node, index, durable))
         commit_report_too_few_copies(k, o, index, shadow_members_at(k, o->node, log, index - 1),
                                      durable);
 }
@@ -195,7 +201,8 @@ static void report_inferred(struct checks *k, const struct observation *o, node_
     if (l != NULL && unseen_still_leads(k, l->leader, l->term) && unseen_has_view(k, l->leader) &&
         chain_record_in(&k->chain, &k->nodes[l->leader].memory, index) != record) {
         commit_report_ahead(k, o);
-    } else if (inferred_commit_is_quorum(k, (struct inferred_commit){o->node, index, 0}, durable)) {
+    } else if (inferred_commit_is_protected(k, (struct inferred_commit){o->node, index, 0},
+                                            durable)) {
         commit_report_old_term(k, o, record);
     } else {
         const struct node_members *members = shadow_acting(k, o->node);
@@ -222,9 +229,9 @@ static bool check_inferred_quorum(struct checks *k, const struct observation *o,
     if (is_exempt(k, EXEMPTION_UNSEEN_COMMIT, MESSAGE_TOO_FEW_COPIES,
                   is_hidden && has_recovered_commit(k, o, durable)))
         durable |= node_bit(o->node);
-    const bool is_quorum = inferred_commit_is_quorum(k, commit, durable);
-    if (is_quorum && inferred_commit_was_accepted(k, commit)) return true;
-    if (!is_quorum && is_hidden && postpone_if_early(k, o, oldest, durable)) return false;
+    const bool is_protected = inferred_commit_is_protected(k, commit, durable);
+    if (is_protected && inferred_commit_was_accepted(k, commit)) return true;
+    if (!is_protected && is_hidden && postpone_if_early(k, o, oldest, durable)) return false;
     if (is_hidden) report_inferred(k, o, durable);
     return is_hidden;
 }

@@ -3,6 +3,7 @@
 
 #include "check/rules/durable.h"
 #include "check/rules/shadow_members.h"
+#include "safe_copies.h"
 
 /* One view may show both an entry and a later term, so the term of the view before decides. */
 void inferred_commit_follow(struct checks *k, const struct observation *o) {
@@ -49,6 +50,11 @@ bool inferred_commit_is_quorum(const struct checks *k, struct inferred_commit co
            cluster_is_quorum(c, QUORUM_COMMIT, &requested, set);
 }
 
+bool inferred_commit_is_protected(struct checks *k, struct inferred_commit commit, node_set set) {
+    return inferred_commit_is_quorum(k, commit, set) ||
+           safe_copies_suffice(k, commit.node, commit.index, set);
+}
+
 bool inferred_commit_was_accepted(struct checks *k, struct inferred_commit commit) {
     tree_id record = record_of_commit(k, commit);
     struct log_key entry = {record_of(k, record)->term, commit.index};
@@ -56,7 +62,7 @@ bool inferred_commit_was_accepted(struct checks *k, struct inferred_commit commi
     for (node_id id = 1; id <= k->node_count; id++)
         if (!is_below(k->nodes[id].accepted, entry) || unseen_lacks_view(k, id))
             accepted |= node_bit(id);
-    return inferred_commit_is_quorum(k, commit, accepted) ||
+    return inferred_commit_is_protected(k, commit, accepted) ||
            is_exempt(k, EXEMPTION_OLD_ENTRY_EVERYWHERE, MESSAGE_OLD_TERM_ENTRY,
                      durable_copies(k, voters, record) == voters);
 }
@@ -65,5 +71,6 @@ bool inferred_commit_is_possible(struct checks *k, struct inferred_commit commit
     if (commit.index <= k->chain.last)
         return chain_is_held(&k->chain, &k->nodes[commit.node].memory, commit.index);
     node_set durable = durable_copies(k, cluster_ids(k->cluster), record_of_commit(k, commit));
-    return inferred_commit_is_quorum(k, commit, durable) && inferred_commit_was_accepted(k, commit);
+    return inferred_commit_is_protected(k, commit, durable) &&
+           inferred_commit_was_accepted(k, commit);
 }

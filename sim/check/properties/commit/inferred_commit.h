@@ -25,6 +25,8 @@ uint64_t inferred_commit_oldest_config(const struct checks *k, node_id id);
 const struct node_members *inferred_commit_chain_members(const struct checks *k);
 /* True if the set is a quorum of a configuration by which a leader may have committed the entry. */
 bool inferred_commit_is_quorum(const struct checks *k, struct inferred_commit commit, node_set set);
+/* True if it is such a quorum, or is enough without being one (safe_copies.h). The next two accept both. */
+bool inferred_commit_is_protected(struct checks *k, struct inferred_commit commit, node_set set);
 /* True if a quorum may have accepted it or a later entry in that entry's term, or all voters have it. */
 bool inferred_commit_was_accepted(struct checks *k, struct inferred_commit commit);
 /* True if it was accepted, and is durable on a quorum. */

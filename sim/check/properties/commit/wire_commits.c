@@ -16,12 +16,24 @@ static node_set counted(const struct wire_checker *w, const struct term_record *
     return voters;
 }
 
+/* Half of an even number of voters meets every majority. If a new member may not vote yet, the half is that of all nodes:
+ * otherwise a leader of three could commit alone after each replacement. */
+static uint32_t copies_needed(const struct wire_checker *w) {
+    const uint32_t half = (w->voter_count + 1) / 2;
+    return half < wire_majority(w) ? half : wire_majority(w);
+}
+
+static void note_copies(struct wire_checker *w, uint32_t count) {
+    if (count >= copies_needed(w) && count < wire_majority(w))
+        w->has_commit_without_majority = true;
+}
+
 /* "Only log entries from the leader's current term are committed by counting replicas", although an older entry is
  * safe if it "is stored on every server" (5.4.2). An entry whose term is unknown may be of the current one. */
 static bool may_commit(const struct wire_checker *w, const struct term_record *t, uint64_t index) {
     const uint32_t count = node_set_count(counted(w, t, index));
     const uint64_t term = terms_term_at(&w->terms, t->tip.entry, index);
-    return count == w->voter_count || (count >= wire_majority(w) && (term == 0 || term == t->term));
+    return count == w->voter_count || (count >= copies_needed(w) && (term == 0 || term == t->term));
 }
 
 void wire_count_acknowledgement(struct wire_checker *w, wire_id id) {
@@ -52,23 +64,19 @@ static uint32_t most_copies(const struct wire_checker *w, struct log_key log, ui
     return most;
 }
 
-static bool is_half(const struct wire_checker *w, uint32_t count) {
-    return count > 1 && 2 * count == w->voter_count;
-}
-
-/* Some designs safely commit with half of the nodes, or with copies that the leader has not heard of. A commit
- * gets the variant of such a design only if those copies exist. */
+/* Some designs safely commit with copies that the leader has not heard of. A commit gets the variant of such a design
+ * only if those copies exist. */
 static enum variant_id select_variant(const struct wire_checker *w, const struct term_record *t,
                                       uint64_t index) {
     const uint32_t copies = most_copies(w, t->tip.entry, index);
     if (copies >= wire_majority(w)) return VARIANT_ANNOUNCED_UNSEEN;
-    return is_half(w, copies) ? VARIANT_ANNOUNCED_HALF : VARIANT_ANNOUNCED_OTHER;
+    return copies >= copies_needed(w) ? VARIANT_ANNOUNCED_HALF : VARIANT_ANNOUNCED_OTHER;
 }
 
 static void report(struct wire_checker *w, wire_id id, const struct term_record *t) {
     const struct wire_message *m = wire_at(w->log, id);
     const node_set voters = counted(w, t, m->commit);
-    if (node_set_count(voters) >= wire_majority(w))
+    if (node_set_count(voters) >= copies_needed(w))
         check_fail(w->found, MESSAGE_WIRE_OLD_TERM_COMMIT, .node = m->source, .term = m->term,
                    .index = m->commit,
                    .entry_term = terms_term_at(&w->terms, t->tip.entry, m->commit));
@@ -91,14 +99,18 @@ void wire_judge_commit(struct wire_checker *w, wire_id id) {
     wire_note_total(w, DECODED_COMMITS, m->commit);
     if (m->commit <= w->commit_heard || m->commit <= t->committed.entry.index) return;
     const bool is_judged = w->voter_count > 1 && m->commit > w->unjudged_index;
-    if (is_judged) findings_count(w->found, CASE_WIRE_COMMIT);
-    if (is_judged && m->commit > w->nodes[m->source].commit_proven) report(w, id, t);
+    const uint32_t copies = node_set_count(counted(w, t, m->commit));
+    if (is_judged) note_copies(w, copies);
+    /* The other one of two voters needs the leader's vote, so it cannot win without any entry of the leader. */
+    if (is_judged && copies_needed(w) > 1) {
+        findings_count(w->found, CASE_WIRE_COMMIT);
+        if (m->commit > w->nodes[m->source].commit_proven) report(w, id, t);
+    }
     const struct log_key entry = {terms_term_at(&w->terms, t->tip.entry, m->commit), m->commit};
     if (entry.term == 0 || (m->kind == WIRE_SNAPSHOT && m->index_term != entry.term)) return;
     t->committed = (struct shown_entry){entry, id};
-    /* Without its own copy, the leader would have had no majority, so it has promised that copy. */
-    if (is_judged && entry.term == t->term &&
-        node_set_count(counted(w, t, m->commit)) == wire_majority(w))
+    /* Without its own copy, the leader would have had too few, so it has promised that copy. */
+    if (is_judged && entry.term == t->term && copies == copies_needed(w))
         t->promises[m->source] = t->committed;
 }
 
@@ -112,8 +124,9 @@ void wire_judge_write(struct wire_checker *w, node_id node, uint64_t request_ste
         if (w->nodes[id].synced_step >= request_step) synced |= node_bit(id);
         with_data += w->nodes[id].data_sync_step >= request_step;
     }
-    const bool is_synced = node_set_count(synced) >= wire_majority(w);
-    if (!is_synced || with_data >= wire_majority(w)) findings_count(w->found, CASE_WIRE_WRITE);
+    const bool is_synced = node_set_count(synced) >= copies_needed(w);
+    note_copies(w, node_set_count(synced));
+    if (!is_synced || with_data >= copies_needed(w)) findings_count(w->found, CASE_WIRE_WRITE);
     if (is_synced) return;
     check_fail(w->found, MESSAGE_WIRE_UNSYNCED_WRITE, .node = node, .count = node_set_count(synced),
                .size = w->voter_count, .voters = synced != 0 ? nodes_text(synced).text : NULL);

@@ -238,9 +238,17 @@ static bool has_rival(struct wire_checker *w, const struct wire_message *m) {
     return false;
 }
 
+/* A follower may pass on what its leader has sent. A rival with a majority of the votes may send the same by chance. */
+static bool only_relays(struct wire_checker *w, const struct wire_message *m) {
+    if (!m->is_relayed) return false;
+    const node_set votes = wire_ballot(w, m->source, m->term)->grants | node_bit(m->source);
+    return w->voter_count == 0 || 2 * node_set_count(votes) <= w->voter_count;
+}
+
 bool wire_judge_leadership(struct wire_checker *w, wire_id id) {
     const struct wire_message *m = wire_at(w->log, id);
     assert(wire_is_of_leader(m));
+    if (only_relays(w, m)) return false;
     struct term_record *t = terms_add(&w->terms, m->term);
     wire_promise_term(w, id);
     if (t->leader == m->source) return true;

@@ -13,7 +13,7 @@ void wire_judge_pre_vote(struct wire_checker *w, wire_id id);
 /* That request for a vote arrives. */
 void wire_note_asker(struct wire_checker *w, wire_id id);
 void wire_judge_vote(struct wire_checker *w, wire_id id);
-/* Returns false if another node leads the term of this message of a leader. */
+/* Returns false if another node leads the term of this message of a leader, or if its sender only passes it on. */
 bool wire_judge_leadership(struct wire_checker *w, wire_id id);
 
 #endif

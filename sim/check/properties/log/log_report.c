@@ -62,6 +62,14 @@ static void report_kept_successor(struct checks *k, const struct observation *o,
                 (ull)cluster_own_index(k->cluster, r->index), (ull)r->term);
 }
 
+/* True if a follower has got a configuration from the leader of its term, which shows other members for it. */
+static bool has_other_members(const struct checks *k, const struct observation *o, tree_id own,
+                              tree_id others) {
+    const struct tree_record *copy = record_of(k, own), *original = record_of(k, others);
+    return copy->members_index == copy->index && original->members_index == original->index &&
+           leaders_has(k, copy->term, origin_now(k, o).source);
+}
+
 static void report_other_log(struct checks *k, const struct observation *o, tree_id record,
                              tree_id rival) {
     const struct tree_record *r = record_of(k, rival);
@@ -75,6 +83,7 @@ static void report_other_log(struct checks *k, const struct observation *o, tree
                .other_step = r->origin.step);
     bool are_rivals = record_of(k, own)->term == record_of(k, others)->term;
     check_variant(&k->found, are_rivals ? VARIANT_LOGS_RIVALS : VARIANT_LOGS_OTHER);
+    check_clue(&k->found, CLUE_OTHER_MEMBERS, has_other_members(k, o, own, others));
     cite_created(k, others);
     cite_created(k, rival);
     cite_created(k, own);

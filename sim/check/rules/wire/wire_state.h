@@ -50,7 +50,8 @@ struct wire_checker {
     bool judges_syncs, has_leader;
     uint64_t first_hash; /* Of the data of the first entry that was sent. */
     bool has_varied_data;
-    wire_id last; /* The last message that has been sent. */
+    bool has_commit_without_majority; /* A commit or a write has rested on fewer copies. */
+    wire_id last;                     /* The last message that has been sent. */
     /* The highest term and index that a candidate or a leader has sent. */
     uint64_t last_term, last_index;
     uint64_t commit_heard; /* The highest commit index that has arrived at any node. */

@@ -10,15 +10,24 @@ void wire_traffic_begin_run(struct cluster *c) {
 
 /* ---- roles ---- */
 
-/* A pre-vote begins no term, and its reply says nothing of the voter. */
-static struct sent_role role_of(const struct wire_message *m, struct sent_role before) {
-    if (m->kind == WIRE_PRE_VOTE_REPLY) return before;
+/* A reply to a deposed leader has the later term of its sender, who may be the leader of that term. */
+static bool shows_leader(const struct cluster *c, const struct wire_message *m,
+                         struct sent_role before) {
+    const struct sent_role *target = &c->processes[m->target].sent_role;
+    if (before.role == NODE_LEADER && before.term == m->term) return false;
+    return wire_is_acknowledgement(m) && !(target->role == NODE_LEADER && target->term < m->term);
+}
+
+/* A pre-vote begins no term, and its reply says nothing of the voter. Nor does a message that a node only passes on. */
+static struct sent_role role_of(const struct cluster *c, const struct wire_message *m,
+                                struct sent_role before) {
+    if (m->kind == WIRE_PRE_VOTE_REPLY || m->is_relayed) return before;
     if (m->kind == WIRE_PRE_VOTE)
         return (struct sent_role){.role = NODE_PRECANDIDATE, .term = m->term - (m->term > 0)};
     if (wire_is_of_leader(m))
         return (struct sent_role){.role = NODE_LEADER, .term = m->term, .leader = m->source};
     if (m->kind == WIRE_VOTE) return (struct sent_role){.role = NODE_CANDIDATE, .term = m->term};
-    const bool follows = wire_is_acknowledgement(m);
+    const bool follows = shows_leader(c, m, before);
     if (m->term == before.term && !follows) return before;
     return (struct sent_role){.term = m->term, .leader = follows ? m->target : 0};
 }
@@ -26,7 +35,7 @@ static struct sent_role role_of(const struct wire_message *m, struct sent_role b
 /* Threads may send in another order than they have decided, so a node never returns to an earlier state. */
 static void follow_role(struct cluster *c, const struct wire_message *m) {
     struct sent_role *shown = &c->processes[m->source].sent_role;
-    const struct sent_role next = role_of(m, *shown);
+    const struct sent_role next = role_of(c, m, *shown);
     if (next.term < shown->term) return;
     const bool is_same_term = next.term == shown->term;
     if (is_same_term && next.role == NODE_CANDIDATE && shown->leader != 0) return;
@@ -76,6 +85,7 @@ struct wire_range wire_traffic_send(struct cluster *c, node_id source, node_id t
     const struct wire_range messages = {first, c->wire.last + 1 - first};
     for (wire_id id = first; id <= c->wire.last; id++) {
         if (wire_at(&c->wire, id)->is_resent) continue;
+        wire_log_mark_if_relayed(&c->wire, id);
         follow_role(c, wire_at(&c->wire, id));
         count_snapshots(c, wire_at(&c->wire, id));
     }
@@ -88,6 +98,7 @@ void wire_traffic_arrive(struct cluster *c, const struct packet *p) {
     add_fact(c, FACT_ARRIVED, p->target, p->messages);
     for (uint32_t i = 0; i < p->messages.count; i++) {
         const struct wire_message *m = wire_at(&c->wire, p->messages.first + i);
+        wire_log_note_arrival(&c->wire, p->messages.first + i);
         if (m->kind == WIRE_SNAPSHOT) c->processes[p->target].offered_index = m->index;
     }
 }
@@ -129,7 +140,7 @@ static bool lacks_commits(const struct wire_log *log, uint64_t written_step) {
     for (wire_id id = 1; id <= log->last; id++) {
         const struct wire_message *m = wire_at(log, id);
         if (m->commit > 0 && m->kind != WIRE_SNAPSHOT) return false;
-        if (m->kind != WIRE_APPEND || m->is_resent) continue;
+        if (m->kind != WIRE_APPEND || m->is_resent || m->is_relayed) continue;
         if (m->step <= written_step && m->term > term) term = m->term;
         if (m->step <= written_step || m->term != term || m->index == 0) continue;
         is_due |= node_set_has(targets, m->target);
@@ -145,7 +156,7 @@ static bool lacks_votes(const struct wire_log *log) {
     for (wire_id id = 1; id <= log->last && log->totals[WIRE_VOTE_REPLY] == 0; id++) {
         const struct wire_message *m = wire_at(log, id);
         if (m->kind == WIRE_VOTE) asked_terms[m->source] = m->term;
-        if (!wire_is_of_leader(m)) continue;
+        if (!wire_is_of_leader(m) || m->is_relayed) continue;
         if (founder == 0) founder = m->source;
         if (m->source != founder || (m->term != 0 && m->term == asked_terms[founder])) return true;
     }

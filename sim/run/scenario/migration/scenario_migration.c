@@ -57,6 +57,10 @@ static void migrate_expected_panic(struct scenario *s, const char *title) {
 
 /* ---- kept tests ---- */
 
+#define FEW_COPIES                                                                                 \
+    "a commit still rests on fewer copies than a quorum, but since 0.12.0 that is accepted if "    \
+    "every election needs one of them"
+
 /* The title of a kept test is the message of its finding. The first row that fits applies. */
 static const struct correction {
     enum release release; /* The first one with the corrected rule. */
@@ -71,12 +75,17 @@ static const struct correction {
     {RELEASE_0_9, SYMPTOM_OLD_ENTRY_COMMIT, "leader nN of term T ", ", which is from term ",
      "the leader still commits an entry of an earlier term, but since 0.9.0 that is accepted if a "
      "later entry is safe"},
+    {RELEASE_0_12, SYMPTOM_FEW_COPIES, "leader nN of term T ", " only 1 of 2 ", FEW_COPIES},
+    {RELEASE_0_12, SYMPTOM_FEW_COPIES, "leader nN of term T ", " only 2 of 4 ", FEW_COPIES},
     {RELEASE_0_7, SYMPTOM_EARLY_COMMIT, "leader nN of term T ", " it is durable on only ",
      "the leader still commits before its own sync, but since 0.7.0 that is accepted until the "
      "commit has an effect"},
     {RELEASE_0_8, SYMPTOM_EXPOSED_COMMIT, "leader nN of term T ", " it is durable on only ",
      "the leader still commits before its own sync, but since 0.8.0 that is accepted until a node "
      "applies, acknowledges or adopts the commit"},
+    {RELEASE_0_12, SYMPTOM_FEW_COPIES, "leader nN of term T committed ", "", FEW_COPIES},
+    {RELEASE_0_12, SYMPTOM_FEW_COPIES, "leader nN of term T announced ", "", FEW_COPIES},
+    {RELEASE_0_12, SYMPTOM_FEW_COPIES, "nN acknowledged a write, ", "", FEW_COPIES},
     {RELEASE_0_6, SYMPTOM_UNMARKED_PRE_VOTES, "nN started an election ",
      " with valid pre-votes from only ",
      "the node still starts an election, but since 0.6.0 any packet counts as a pre-vote until one "

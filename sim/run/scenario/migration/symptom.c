@@ -36,6 +36,10 @@ static bool exposes_early_commit(const struct simulator *simulator, const struct
            (c->record.effects->packet_count > 0 || c->disks[s->node].pending == 0);
 }
 
+static bool commits_with_few_copies(const struct checks *k) {
+    return k->has_commit_without_quorum || k->wire.has_commit_without_majority;
+}
+
 static bool counts_unmarked_pre_votes(const struct checks *k) {
     return exemption_uses(&checks_cases(k)->exemptions, EXEMPTION_PREVOTES_WITHOUT_PROMISES) > 0;
 }
@@ -88,6 +92,7 @@ static bool is_shown(struct symptom_watch *w, const struct symptom *s,
     case SYMPTOM_OLD_ENTRY_COMMIT: return commits_old_entry(c, s);
     case SYMPTOM_EARLY_COMMIT: return commits_early(simulator, s);
     case SYMPTOM_EXPOSED_COMMIT: return exposes_early_commit(simulator, s);
+    case SYMPTOM_FEW_COPIES: return commits_with_few_copies(simulator->checks);
     case SYMPTOM_UNMARKED_PRE_VOTES: return counts_unmarked_pre_votes(simulator->checks);
     case SYMPTOM_UNELECTED_LEADER: return names_unelected_leader(c, s);
     case SYMPTOM_LATE_ENTRIES: return sends_entries_late(w, c, s);

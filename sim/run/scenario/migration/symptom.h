@@ -15,6 +15,7 @@ enum symptom_kind {
     SYMPTOM_OLD_ENTRY_COMMIT, /* The leader `node` of `term` commits up to an entry of an earlier term. */
     SYMPTOM_EARLY_COMMIT,       /* That leader commits before its own sync. */
     SYMPTOM_EXPOSED_COMMIT,     /* It does so, and then sends a packet or waits for no sync. */
+    SYMPTOM_FEW_COPIES,         /* A commit rests on fewer copies than a quorum. */
     SYMPTOM_UNMARKED_PRE_VOTES, /* A node counts packets that are not marked as pre-votes. */
     SYMPTOM_UNELECTED_LEADER, /* `node` names `other` as the leader of `term`, which does not lead. */
     SYMPTOM_LATE_ENTRIES,   /* `other` lacks entries at several heartbeats of the leader `node`. */

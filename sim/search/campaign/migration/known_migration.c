@@ -89,6 +89,9 @@ struct known_migration known_migrate(const char *pattern) {
     struct expansion e = {pattern, {.may_meet_other_bug = may_meet_other_bug(pattern)}};
     add_if_matched(&e, "panic/panicked/too-many-threads", "panic/panicked/deadlock-behind-a-lock*");
     add_verdicts(&e);
+    /* Up to 0.11.0, the second command of a batch counted as one out of order. */
+    add_if_matched(&e, message_signature(MESSAGE_APPLY_ORDER).text,
+                   message_signature(MESSAGE_HOST_SHARED_INDEX).text);
     for (enum message_id message = 0; message < MESSAGE_COUNT; message++) {
         if (message_table[message].check == CHECK_PROGRESS) add_replies(&e, message);
         add_special_cases(&e, message);

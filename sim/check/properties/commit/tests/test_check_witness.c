@@ -114,16 +114,6 @@ Test(commit, a_node_that_is_down_can_be_the_witness) {
     cr_assert(has_witness());
 }
 
-Test(commit, half_of_the_voters_leave_no_witness) {
-    declare(2);
-    begin(4);
-    elect(3);
-    replicate(2, 1);
-    commit(1);
-    EXPECT("commit-quorum/too-few-copies@never-stored");
-    cr_assert_not(has_witness());
-}
-
 /* n1 and n2 have entry 1 in their memory, so only probes show that a power loss could erase it. */
 Test(commit, an_ignored_rule_leaves_the_witness_on) {
     for (int is_synced = 0; is_synced <= 1; is_synced++) {

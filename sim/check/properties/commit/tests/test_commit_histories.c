@@ -37,6 +37,46 @@ static const struct pairs old_terms[] = {
      "elect n2 in 2 by n234|n1: commit 1, block; elect n2 in 2 by n234; n3: append 1, store]; n2: commit 1"},
 };
 
+/* n1 leads term 1, and four nodes know that the entry 1/1 is committed. */
+#define FOUR "set nodes 4; elect n1; n1234: append 1, store; n1234: commit 1; "
+/* n1 leads term 1, and five nodes know that the joint configuration of n123 and n345 is committed. */
+#define JOINT "level 2 membership; set nodes 5; elect n1; assume changed; n12345: append 1 voters n1234 outgoing n12345, store; " \
+    "n12345: commit 1; n12345: append 1 voters n123, store; n12345: commit 2; " \
+    "n12345: append 1 voters n345 outgoing n123, store; n12345: commit 3; "
+
+static const struct pairs few_copies[] = {
+    {"Half of an even number of voters meets every majority.", LEGAL, "commit-quorum/too-few-copies",
+     "level 2; set nodes [4|5|2 => legal]; elect n1; n1: append 1, store; [n2: append 1, store|n2: append 1, flush|]; n1: commit 1"},
+    {"The leader is half of two voters.", LEGAL, "commit-quorum/too-few-copies",
+     "level 2; set nodes [2|3]; elect n1; n1: append 1, store; n1: commit 1"},
+    {"A larger election quorum needs fewer copies.", LEGAL, "commit-quorum/too-few-copies",
+     "level 2 quorums 5 [4|3] 3; set nodes 5; elect n1; n12: append 1, store; n1: commit 1"},
+    {"The leader's copy in that half may be unsynced until the commit has an effect.", LEGAL, "commit-quorum/too-few-copies",
+     "level 2; " FOUR "n1 propose c1: append 1 c1, flush; n2: append 1 c1, store; n1: commit 2; [sync n1|]; n1: apply 2 c1"},
+    {"Half is also enough for a commit that no status of the leader shows.", LEGAL, "commit-quorum/too-few-copies",
+     "level 2; " FOUR "n1: append 1, store; n2: append 1, [store|flush]; n1: commit 2, block; n2: commit 2"},
+    {"So it is for an entry that the leader applies before a status shows it.",
+     LEGAL, "commit-quorum/too-few-copies",
+     "level 2; " FOUR "[n23|n2]: append 1 c1, store; n1 propose c1: append 1 c1, commit 2, apply 2 c1, block"},
+    {"The copies must meet the elections of the configuration before an uncommitted change too.",
+     "commit-quorum/too-few-copies", LEGAL,
+     "level 2 membership; " FOUR "assume changed; n1234: append 1 voters n123, store; n1234: commit 2; "
+     "n14: append 1 voters n1234, append 1, store; [|n4: append 1; n2: append 1 voters n1234, append 1, store]; n1: commit 4"},
+    {"They must meet those of a node that has a change of an earlier leader.", "commit-quorum/too-few-copies", LEGAL,
+     "level 2 membership; " FOUR "assume changed; n1: append 1[ voters n134|], store; elect n2 in 2 by n234; n23: append 2, store; "
+     "n2: commit 2"},
+    {"A node that lacks a committed entry wins no election, whatever its configuration.", LEGAL, "commit-quorum/too-few-copies",
+     "level 2 membership; " FOUR "assume changed; n1: append 1 voters n134, store; elect n2 in 2 by n234; "
+     "[n234: append 2, store; n2: commit 2|n23: append 2, store]; n23: append 2, store; n2: commit 3"},
+    {"A configuration that has been replaced protects no later entry by itself.", "commit-quorum/too-few-copies", LEGAL,
+     JOINT "n12345: append 1 voters n345, store; n3: commit 4; elect n3 in 2 by n345; [n123|n34]: append 2, store; n3: commit 5"},
+    {"One half of a committed joint configuration meets all its elections.", LEGAL, "commit-quorum/too-few-copies",
+     JOINT "[n12|n145 => legal|n14]: append 1, store; n1: commit 4"},
+    {"Until a new leader has committed, its predecessor may still leave that configuration, so the new voters must have copies.",
+     LEGAL, "commit-quorum/too-few-copies",
+     JOINT "elect n2 in 2 by n2345; [n245|n23]: append 2, store; n2: commit 4"},
+};
+
 static const struct pairs early_commits[] = {
     {"A leader may count its own unsynced copy, if nobody acts on that commit until the sync ends.",
      LEGAL, "commit-quorum/too-few-copies",
@@ -96,7 +136,7 @@ static const struct pairs hidden_commits[] = {
      "n2: term 3, commit 1"},
     {"A hidden view may hide the configuration that has committed an entry, if an operator has asked for that one.",
      LEGAL, "commit-quorum/too-few-copies",
-     "level 2 membership tasks deferred-status; set nodes 4; elect n1; n1234: append 1, store; "
+     "level 2 membership tasks deferred-status; set nodes 5; elect n1; n12345: append 1, store; "
      "n1 change voters [n123|n134]: append 1, store, defer; n2: append 1, store, commit 2"},
     {"A sole voter's whole term may pass within one event, so its commit is judged like a leader's.",
      "commit-quorum/too-few-copies", "state-machine-safety/commit-ahead-of-leader",
@@ -195,6 +235,7 @@ static const struct pairs durable_copies[] = {
 /* clang-format on */
 
 TEST_PAIRS(commit_histories, old_terms)
+TEST_PAIRS(commit_histories, few_copies)
 TEST_PAIRS(commit_histories, early_commits)
 TEST_PAIRS(commit_histories, applications)
 TEST_PAIRS(commit_histories, hidden_commits)

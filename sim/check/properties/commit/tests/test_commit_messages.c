@@ -16,8 +16,13 @@ static const struct pairs announcements[] = {
      "level 0 decoder; set nodes [4|5]; assume written; elect n1 by n23; n1 > n23 append 1 entries 1 1; n23: store; "
      "n2: tell n1 accepted 1 index [2|1]; "
      "[|n3: tell n1 accepted 1 index 2 => commit-quorum/announces-too-early@majority-unseen]; n1: tell n2 heartbeat 1 commit 2"},
-    {"The leader alone is not half of the voters.", "commit-quorum/announces-too-early@not-committed", LEGAL,
-     "level 0 decoder; set nodes 2; assume written; elect n1 by n2; n1: tell n2 append 1 entries 1 commit [1|0]"},
+    {"Half of an even number of voters meets every majority.", LEGAL, "commit-quorum/announces-too-early",
+     "level 0 decoder; set nodes [4|5]; assume written; elect n1 by n23; n1 > n2 append 1 entries 1; n2: store; "
+     "[n2 > n1 accepted 1 index 1|]; n1: tell n2 heartbeat 1 commit 1"},
+    {"The leader is half of two voters.", LEGAL, "commit-quorum/announces-too-early@not-committed",
+     "level 0 decoder; set nodes [2|3]; assume written; elect n1 by n2; n1: tell n2 append 1 entries 1 commit 1"},
+    {"The syncs of that half are enough for a write.", LEGAL, "commit-quorum/write-before-syncs",
+     "level 0 decoder store; set nodes [4|5]; put v1; elect n1; put v2 pending; [n12|n1]: store; n1: answer"},
     {"Commits are judged only among known voters, and only beyond the entries that other voters may have committed.",
      "commit-quorum/announces-too-early", LEGAL,
      "level 0 decoder; n1: tell n2 [append 1 entries 1|append 1 entries 1 1|heartbeat 1 commit 2]; [assume written|]; "
@@ -40,6 +45,9 @@ static const struct pairs retention[] = {
      "log-retention/asks-with-shorter-log", LEGAL,
      DECODED_ENTRY "[|n1 > n3 append 1 entries 1; n3: store; n3 > n1 accepted 1 index 1]; n1: tell n2 heartbeat 1 commit 1; "
      "n1 restart:; n1: tell n2 vote 2"},
+    {"It has counted that copy only if the others are fewer than half.", "log-retention/asks-with-shorter-log", LEGAL,
+     "level 0 decoder; set nodes 4; assume written; elect n1 by n23; n1 > n23 append 1 entries 1; n23: store; "
+     "n2 > n1 accepted 1 index 1; [|n3 > n1 accepted 1 index 1]; n1: tell n2 heartbeat 1 commit 1; n1 restart:; n1: tell n2 vote 2"},
     {"A pre-vote is bound only by what the node had acknowledged before its last crash.",
      "log-retention/asks-with-shorter-log", LEGAL,
      DECODED_ENTRY "[n2 restart:|]; n2: tell n3 pre-vote 2[| last 1/1]"},

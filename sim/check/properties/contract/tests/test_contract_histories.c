@@ -12,6 +12,12 @@ static const struct pairs calls[] = {
      "level 2 membership; n1: append 1 voters n123 learners [n0|n4]"},
     {"An index is not below the first one that the node has declared.", LEGAL, "contract/host-invalid-index",
      "level 0 first-index; n1 propose c1: apply [100|98] c1"},
+    {"An index has one command. A repeated command is no batch, and neither is one after a snapshot was restored.",
+     "contract/host-commands-share-index", LEGAL,
+     "level 0; n1 propose c1: snapshot; n1 propose c2: apply 1 c1, [reply c1, apply 1 c2|apply 2 c2|apply 1 c1 => state-machine-safety/apply-out-of-order|"
+     "restore 0, apply 1 c2 => state-machine-safety/applied-different-command]"},
+    {"A batch is recognised whichever command its entry shows.", "contract/host-commands-share-index", "contract/host-commands-share-index",
+     "level 2; " SETTLED "n1 propose c1:; n1 propose c2:; n123: append 1 [c1|c2], store; n1: commit 2, apply 2 c1, apply 2 c2"},
     {"A node has a bounded number of timers.", LEGAL, "contract/host-too-many-timers",
      "level 0; n1: timers [4096|4097]"},
     {"A watch reports a change with its revision.", LEGAL, "contract/host-no-revision",

@@ -6,6 +6,15 @@ static const struct pairs leaders[] = {
     {"One node sends as the leader of a term (5.2). TCP may repeat what the decoder has already seen.",
      "election-safety/two-send-as-leader", LEGAL,
      DECODED "elect n1 by n2; [n3|n1]: tell n2 heartbeat 1[| resent]"},
+    {"A follower may pass on a message that has reached it, but only unchanged.", LEGAL, "election-safety/two-send-as-leader",
+     "level 0 decoder[| some-voters => legal]; assume written; elect n1 by n2; [n1 > n2|n1 > n3|n1: tell n2] append 1 entries 1; "
+     "n2: tell n3 append 1 [entries 1|entries 1'|entries 1 1|entries 1 commit 1|after 1/1 entries 1]"},
+    {"What it passes on may be of a term that it has left.", LEGAL, "election-safety/two-send-as-leader",
+     DECODED "elect n1 by n2; n1 > n2 heartbeat 1; elect n3 in 2 by n2; n2 restart:; n2: tell n3 heartbeat 1[| commit 1]"},
+    {"A node that has won the term is its second leader, even if it sends the same as the first.",
+     "election-safety/two-send-as-leader", LEGAL,
+     "ignore vote-once/votes-twice; " DECODED "elect n1 by n2; n3 > n2 vote 1; n23: store; n2 > n3 [granted|refused] 1; n1 > n3 heartbeat 1; "
+     "n3: tell n2 heartbeat 1"},
     {"The entries and commits of a second leader of a term are not judged.", "election-safety/two-send-as-leader", LEGAL,
      DECODED_ENTRY "[n3: tell n2 append 1 entries 1' commit 1|]"},
     {"A leader needs the votes of a majority, if the voters are known.", "election-safety/leads-without-votes", LEGAL,

@@ -495,8 +495,10 @@ static const struct evidence_case cases[] = {
      "configuration/concurrent-change\n"
      "n1 appended a configuration at index 3 before the one at index 2 was committed: {voters "
      "n1} follows {voters n1 n2}, but its commit index is 1\n"
-     "step $a: n1 appended a configuration of term 1 at index 2 (as leader in term 1)\n"
-     "step $z: n1 appended a configuration of term 1 at index 3 (as leader in term 1)\n"},
+     "step $a: n1 appended the configuration {voters n1 n2} of term 1 at index 2 (as leader in "
+     "term 1)\n"
+     "step $z: n1 appended the configuration {voters n1} of term 1 at index 3 (as leader in term "
+     "1)\n"},
     {configuration_outlasts_its_entry,
      "configuration/differs-from-log@at-truncation\n"
      "n2 uses the configuration {voters n1 n2}, but the latest one in its log (1..1) is "

@@ -22,6 +22,9 @@ static const struct pairs lost_entries[] = {
      "without exemption replaced-lost-entry; level 2 membership; set nodes 1; set spares 1; "
      "n1: term 1, vote n1, leader, append 1 c1, send n2[|, store]; [|n2: term 1|n2: block]; n1 restart:; "
      "n1: term 1, vote n1, leader, truncate 0, append 1 c2"},
+    {"Two configurations of one index and term are printed.",
+     "log-matching/logs-differ + n2 has the configuration {voters n1 n2, learners n3} of term 1 there, and n1 had the configuration {voters n1 n2}", "log-matching/logs-differ - learners n3} of term 1 there, and n1 had the",
+     "level 2 membership; " SETTLED "n1 change voters n12: append 1[ voters n12|], store; n2 hears n1: append 1[ voters n12 learners n3| c1]"},
     {"A leader may rewrite nothing that it had, even if it compacts in the same event.",
      LEGAL, "leader-append-only/entry-overwritten",
      "level 2; " SETTLED "n1: append 1 c1, store; n1: compact 1/1, truncate 1, append 1 [c1|c2]"},

@@ -84,6 +84,10 @@ static const struct pairs reads[] = {
      "n2 from n1: serve"},
     {"A read index covers all that was acknowledged before the read began (D 6.4).", "linearizable-reads/old-read-index", LEGAL,
      "level 0 reads[ read-indexes|]; n1 propose c1: apply 2 c1, reply c1; n1 read: serve at [1|2|0]"},
+    {"A stale read cites the leader if a follower may only have relayed its result.",
+     "linearizable-reads/stale-read + its leader n1 has reached", "linearizable-reads/stale-read - its leader",
+     "ignore read-quorum/follower-not-confirmed; level 2 reads read-indexes; " SETTLED "n1 propose c1: append 1 c1, store; n3: append 1 c1, store; "
+     "n1: commit 2; [n1: apply 2 c1, reply c1|n3: commit 2, apply 2 c1; n1: reply c1]; n2 read:; n2 hears [n1|n3]: serve[| at 2]"},
     {"A leader ends a read within four election timeouts while it removes a voter.", "read-completion/dropped-by-removal", LEGAL,
      "level 2 reads; " SETTLED "assume live [n123|n23], stage removal, removing n3, leader n1, term 1, awaits-read; n1 read:; "
      "n1 after [1201ms|1200ms]:"},
