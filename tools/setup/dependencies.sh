@@ -13,7 +13,7 @@ probe_python() { python3 -c "import $1" || /usr/bin/python3 -c "import $1"; }
 probe_file() { [ -e "$1" ]; }
 probe_deb() { dpkg-query --show --showformat '${Status}' "$1" | grep -q ' installed$'; }
 
-probe_header() { echo "#include <$1>" | ${CC:-cc} -std=c17 ${CPPFLAGS:-} ${CFLAGS:-} -E -x c - >/dev/null; }
+probe_header() { echo "#include <$1>" | ${CC:-cc} ${CPPFLAGS:-} ${CFLAGS:-} -E -x c - >/dev/null; }
 
 # Each version of LLVM's tools formats and warns differently, so the project uses one that Debian 12 and 13 both have.
 llvm=19
