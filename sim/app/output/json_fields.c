@@ -293,7 +293,8 @@ static const struct field summary_rows[] = {
 
 static const struct field scenario_rows[] = {
     {"file, outcome", "the scenario, and `held` (passed), `unmet`, `impossible`, `violation`, "
-                      "`suspect`, `stalled` after an early warning, `undecided`, `aborted`, `hung` or `skipped`; after a skip, `needs` names "
+                      "`suspect`, `stalled` after an early warning, `undecided`, `aborted`, `hung` "
+                      "or `skipped`; after a skip, `needs` names "
                       "the missing capability or the unmet assumption"},
     {"seeds, seed", "the number of seeds that were run, and the last one"},
     {"steps, time_us, seconds, node",
@@ -305,7 +306,8 @@ static const struct field scenario_rows[] = {
      "for a kept test: the seeds that have passed in its campaign, and the case that its own runs "
      "have not given its rule"},
     {"nondeterminism", "after a failure whose repetition differed: as for a finding"},
-    {"harm, harm_signature, searched_runs, searched_steps", "for an early warning: as for a finding"},
+    {"harm, harm_signature, searched_runs, searched_steps",
+     "for an early warning: as for a finding"},
     {"breach", "as for a finding"},
     {"check, signature, variant, fields, evidence, cause",
      "after a failure: as for a finding; `null` if it is only an unmet expectation"},
@@ -333,7 +335,8 @@ static const struct field situation_rows[] = {
     {"needs, hint",
      "the reason of a skip; for the first failure, the likely mistake of the adapter"},
     {"known", "the reason of the entry of `--known` that accepts the failure"},
-    {"harm, harm_signature, searched_runs, searched_steps", "for an early warning: as for a finding"},
+    {"harm, harm_signature, searched_runs, searched_steps",
+     "for an early warning: as for a finding"},
     {"signature, variant, fields, evidence",
      "as for a finding; `null` without a violation, crash or hang"},
     {0},
@@ -353,7 +356,8 @@ static const struct field known_bug_rows[] = {
      "`HERE` (reproduced), `not here` (not reproduced) or `cannot be told` (inconclusive)"},
     {"reason", "the violation, or why the result is inconclusive"},
     {"known", "the reason of the entry of `--known` that accepts the failure"},
-    {"harm, harm_signature, searched_runs, searched_steps", "for an early warning: as for a finding"},
+    {"harm, harm_signature, searched_runs, searched_steps",
+     "for an early warning: as for a finding"},
     {"signature, variant, fields, evidence",
      "as for a finding; `null` without a violation, crash or hang"},
     {"found", "the reports of the bug, each with `system`, `year` and `address`"},

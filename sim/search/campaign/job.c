@@ -69,7 +69,8 @@ static void expect_violation(const struct job *job, struct play_result *play) {
 /* `expect no violation` is about all checks, unless the line `kept` names one. */
 static check_set expected_checks(const struct job *job) {
     enum check_id check;
-    if (job->verdict != JOB_AS_WRITTEN) return job->verdict == JOB_VIOLATED ? check_bit(job->check) : 0;
+    if (job->verdict != JOB_AS_WRITTEN)
+        return job->verdict == JOB_VIOLATED ? check_bit(job->check) : 0;
     if (scenario_find_subject(job->scenario, &check)) return check_bit(check);
     return scenario_is_regression_test(job->scenario) ? CHECK_ALL : 0;
 }
@@ -232,7 +233,8 @@ static void play_seeds(const struct job *job, struct simulator *s, struct observ
         out->seed++;
         play_seed(job, s, out);
     }
-    violation_name(&out->play.violation, job->named | check_list_named(job->scenario) | expected_checks(job));
+    violation_name(&out->play.violation,
+                   job->named | check_list_named(job->scenario) | expected_checks(job));
     describe_play(s, out);
 }
 

@@ -108,7 +108,7 @@ static void report_failure(const struct common_options *o, const char *text,
     add_replay(o, text, &t);
     if (r->has_finding) {
         outcome_signature(&r->outcome, signature);
-        verdict_add(v, exit_code_of(r->outcome.kind), "own-failure",
+        verdict_add(v, exit_code_of(&r->outcome), "own-failure",
                     "the node fails with %s in the test of an idle cluster; %s", signature, again);
     } else if (r->play.outcome == PLAY_UNMET) {
         verdict_add(v, EXIT_PASSED, "growth", "an idle cluster keeps growing: %s; %s", r->play.text,

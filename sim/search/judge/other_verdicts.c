@@ -22,7 +22,8 @@ void verdict_add_initial_state(struct verdict *v, enum initial_state_outcome out
                     path != NULL ? path : "start");
 }
 
-void verdict_add_exploration(struct verdict *v, enum explore_end end, const struct outcome *failure) {
+void verdict_add_exploration(struct verdict *v, enum explore_end end,
+                             const struct outcome *failure) {
     switch (end) {
     case EXPLORE_COMPLETE:
     case EXPLORE_DEPTH: return;

@@ -88,11 +88,11 @@ static void save_verdict(struct finding *f) {
     memcpy(f->unsaved.outcome, text.outcome, sizeof f->unsaved.outcome);
     if (f->saved_run == NULL || path_is_scenario(f->saved_run)) return;
     if (!saved_run_load(f->saved_run, &saved, &error)) {
-        output_fail("%s", error.text);
+        output_remark("%s", error.text);
         return;
     }
     memcpy(saved.outcome, text.outcome, sizeof saved.outcome);
-    if (!saved_run_save(f->saved_run, &saved, &error)) output_fail("%s", error.text);
+    if (!saved_run_save(f->saved_run, &saved, &error)) output_remark("%s", error.text);
     saved_run_free(&saved);
 }
 

@@ -54,8 +54,8 @@ const char *run_file_draw_input(const struct run_file *file, struct choice_list 
 static check_set check_of_violation(const struct saved_run *a) {
     static const char kind[] = "violation ";
     enum check_id check;
-    const bool is_violation =
-        strncmp(a->outcome, kind, strlen(kind)) == 0 && check_find(a->outcome + strlen(kind), &check);
+    const bool is_violation = strncmp(a->outcome, kind, strlen(kind)) == 0 &&
+                              check_find(a->outcome + strlen(kind), &check);
     return is_violation ? check_bit(check) : 0;
 }
 

@@ -623,7 +623,8 @@ static const struct evidence_case cases[] = {
     {follower_forgets_its_entry,
      "committed-durability/electable-without-entry@lost-in-crash\n"
      "entry 3 (c0.2 of term 1) was committed by n1 in step $c, but n2 lacks it, and its log "
-     "(last entry 2 of term 1) is as up-to-date as those of a quorum: n2 does not recover it, although its crash lost no "
+     "(last entry 2 of term 1) is as up-to-date as those of a quorum: n2 does not recover it, "
+     "although its crash lost no "
      "write; n3 lacks it\n"
      "step $a: n1 appended c0.2 of term 1 at index 3 (as leader in term 1)\n"
      "step $b: n2 appended c0.2 of term 1 at index 3 (as follower in term 1)\n"
