@@ -135,10 +135,12 @@ function readAddress() {
   page.diagram.select(page.row, true); // High up, where also a small window shows it.
 }
 
-// A failure is shown where a correct node does otherwise, or at its end, a stall at its repeating exchange, a story from its beginning.
+// A failure is shown where a correct node does otherwise, or where it breaks the rule, a stall at its repeating exchange, a story from its beginning.
 function startRow() {
   const exchange = isStall(page.run) ? page.citations.findLast(citation => citation.row >= 0) : undefined;
-  return page.parting?.row ?? exchange?.row ?? (page.run.isBad ? page.run.lastRow : 0);
+  const { step, harmStep } = page.run.about.violation;
+  const failure = harmStep ? page.run.rowOfStep(step) : page.run.lastRow;
+  return page.parting?.row ?? exchange?.row ?? (page.run.isBad ? failure : 0);
 }
 
 // ---- what stands above ----

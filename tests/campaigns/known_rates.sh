@@ -79,7 +79,7 @@ prints "violation promise-durable" "needs 'voters>=4'"
 expect 1 "violation promise-durable" replay other/*.scn --expect pass
 # Without a condition to tell them apart, the user gets all the scenarios.
 echo "promise-durable/* | rare | | rate 0/1000 --nodes 5" >known
-expect 1 "Compare these shrunk runs with the known bug: same/" run "$@" --out same
+expect 3 "Compare these shrunk runs with the known bug: same/" run "$@" --out same
 equal "$(find same -name '*.scn' | wc -l)" 8 "the scenarios"
 
 for rate in 1 2/1 0/0 -1/2 1/2x '1/2 of them' '1/2 with-adversaryx' 1/99999999999999999999; do

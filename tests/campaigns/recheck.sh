@@ -43,15 +43,16 @@ prints "seeds $seed..$((seed + 11)),"
 exits 0 "$@" --quiet
 is_empty err
 
-# A scenario counts even if its seed passes. This one destroys data, so any node fails.
+# A scenario counts even if its seed passes. This one destroys data, so any node is a suspect.
 cp "$scenario" saved.scn
 cp "$root/sdk/tests/lost-entries.scn" "$scenario"
-expect 1 "1 passed, 0 failed, 1 error" "$@"
+expect 3 "1 passed, 0 failed, 1 error" "$@"
 # It runs on the node of the command line, not on its own.
 printf 'cluster 5\nnode ./fixed.so\nmode manual\ntimeout n1\ndeliver n1 -> n2\ndeliver n2 -> n1\n' >"$scenario"
 cp hasty.so node.so
 exits 1 "$@" --no-shrink --format json
 holds 'records("error") | length == 1'
+cp saved "$list"
 cp fixed.so node.so
 
 # ---- other options, and a node that now rules out a fault ----

@@ -7,7 +7,7 @@
 # A limit on the size of files stands for a full disk. Pipes are not subject to it.
 exits 1 run --node mutant:P01 --seeds 1..50 --out found
 (ulimit -f 1; "$raftsim" run --node mutant:P01 --seeds 1..50 --out found 2>&1; echo "exit $?") | cat >out
-has out "violation promise-durable"
+has out "suspect promise-durable"
 has out "File too large"
 has out "exit 5"
 expect 1 "violation promise-durable" replay found/*.run

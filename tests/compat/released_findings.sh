@@ -8,7 +8,8 @@ released=$root/tests/compat/released
 # node OUTPUT SOURCE... - optimizing would take longer than the runs.
 node() { ${CC:-cc} -shared -fPIC -w -D_GNU_SOURCE -I"$root/include" -I"$root/sdk/c/include" -o "$@" || fail "$1 does not build"; }
 
-# `keep` has saved each scenario kept/NAME.scn for the C template with kept_NAME.patch. That of dabf38cc/kept/sync.scn was a test of check-node.
+# `keep` has saved each scenario kept/NAME.scn for the C template with kept_NAME.patch. That of dabf38cc/kept/sync.scn was a test of check-node,
+# which names no rule.
 tar -xzf "$released/3a06f157/projects.tar.gz" c/node.c
 node template.so c/node.c
 for name in vote commit sync; do
@@ -19,7 +20,7 @@ for kept in "$released"/*/kept; do
     exits 0 replay --node ./template.so "$kept"
     expect 1 "violation leader-completeness" replay --node ./vote.so "$kept/vote.scn"
     expect 1 "violation commit-quorum" replay --node ./commit.so "$kept/commit.scn"
-    expect 1 "violation promise-durable" replay --node ./sync.so "$kept/sync.scn"
+    expect 1 "violation promise-durable" replay --node ./sync.so "$kept/sync.scn" --check all,promise-durable
 done
 
 # This node votes for a candidate with an outdated log.

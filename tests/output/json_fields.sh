@@ -32,6 +32,8 @@ collect 1 replay fails.scn raftsim-out/*.scn
 collect 0 replay raftsim-out/*.run --check election-safety
 collect 0 check-node naive
 collect 0 check-node naive --known-bugs
+collect 3 check-node mutant:P01
+collect 1 check-node mutant:P01 --known-bugs
 collect 0 check-node hosted:raft --propose --seeds 1..1 --level 0
 collect 0 check-machine kv
 collect 0 explore --timeouts 1 --proposals 0

@@ -6,7 +6,6 @@
 
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
-#include "outcome_text.h"
 #include "run/scenario/file_list.h"
 #include "shrink_progress.h"
 
@@ -82,16 +81,16 @@ static void announce_search(const struct finding *f) {
 
 /* The run was saved as a suspect. */
 static void save_verdict(struct finding *f) {
-    const struct outcome_text text = outcome_describe(&f->outcome);
     struct saved_run_error error;
     struct saved_run saved;
-    memcpy(f->unsaved.outcome, text.outcome, sizeof f->unsaved.outcome);
+    snprintf(f->unsaved.outcome, sizeof f->unsaved.outcome, "%s %s", outcome_verdict(&f->outcome),
+             outcome_name(&f->outcome));
     if (f->saved_run == NULL || path_is_scenario(f->saved_run)) return;
     if (!saved_run_load(f->saved_run, &saved, &error)) {
         output_remark("%s", error.text);
         return;
     }
-    memcpy(saved.outcome, text.outcome, sizeof saved.outcome);
+    memcpy(saved.outcome, f->unsaved.outcome, sizeof saved.outcome);
     if (!saved_run_save(f->saved_run, &saved, &error)) output_remark("%s", error.text);
     saved_run_free(&saved);
 }

@@ -50,6 +50,7 @@ Test(again, names_what_affects_the_result) {
         "'./a b/raftsim' run --seed 42 --nodes 3..7 --steps 100..300 --profile mixed --node "
         "raft --check vote-once,recovery --set lease=1ms --set spares=0 "
         "--check-determinism --hang-after 7s");
+    c.named = 0;
     c.enabled = CHECK_ALL & ~check_bit(CHECK_PROGRESS) & ~check_bit(CHECK_MONOTONIC);
     cr_expect(strstr(command(&c, "x", 42), "--check all,-monotonic,-progress --set") != NULL);
 }
@@ -65,6 +66,7 @@ Test(again, is_cut_where_it_does_not_fit) {
     struct node_impl impl = node_raft;
     impl.name = name;
     struct campaign c = plain(&impl);
+    c.named = 0;
     c.enabled = CHECK_ALL & ~check_bit(CHECK_CONTRACT);
     for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++)
         c.overrides[c.override_count++] =

@@ -135,7 +135,7 @@ static const struct pairs hidden_commits[] = {
      DEFERRING "elect n1; n1: append 1, store; elect n2 in 2 by n23; n2: append 2, store; [n3: append 2, store|]; n2: defer; "
      "n2: term 3, commit 1"},
     {"A hidden view may hide the configuration that has committed an entry, if an operator has asked for that one.",
-     LEGAL, "commit-quorum/too-few-copies",
+     "committed-durability/electable-without-entry", "commit-quorum/too-few-copies",
      "level 2 membership tasks deferred-status; set nodes 5; elect n1; n12345: append 1, store; "
      "n1 change voters [n123|n134]: append 1, store, defer; n2: append 1, store, commit 2"},
     {"A sole voter's whole term may pass within one event, so its commit is judged like a leader's.",
