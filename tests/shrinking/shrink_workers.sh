@@ -9,7 +9,7 @@ require jq script
 let_nodes_write
 build_node cued
 search 200 '.check == "promise-durable"' --node ./cued.so
-campaign="run --node ./cued.so --seed $seed --out shrunk"
+campaign="run --node ./cued.so --seed $seed --out shrunk --check all,promise-durable"
 
 # shellcheck disable=SC2086
 exits 1 $campaign -j 1

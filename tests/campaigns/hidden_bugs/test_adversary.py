@@ -22,7 +22,7 @@ def merge(sim):
 
 
 def test_an_excess_fails(merge):
-    assert "of 100 runs, but its rate 1/5000 predicts" in merge("1/5000 with-adversary", 1)
+    assert "of 100 runs, but its rate 1/5000 predicts" in merge("1/5000 with-adversary", 3)
 
 
 def test_a_rate_that_covers_them_is_silent(merge):

@@ -49,7 +49,7 @@ def test_ignoring_another_rule_keeps_an_unseen_log_undecided(sim):
 
 def test_a_scenario_passes_if_the_ignored_warning_loses_track(sim):
     (sim.work / "terms.scn").write_text("mode manual\n" + "".join(f"timeout n{node}\nsettle\n" for node in (1, 2, 3)))
-    [option] = explained_options(sim, sim.run("replay terms.scn --node ./wrong_status.so", 1).out)
+    [option] = explained_options(sim, sim.run("replay terms.scn --node ./wrong_status.so", 3).out)
     sim.run(f"replay terms.scn --node ./wrong_status.so {option}")
 
 

@@ -30,7 +30,8 @@ def test_a_bug_with_the_same_signature_still_fails(sim: Simulator, node: str, si
     ("--node ./own_successor.so", SUCCESSOR, 30),
 ])
 def test_a_finding_offers_its_variant_and_calls_no_step_unsafe(sim: Simulator, options: str, variant: str, mean: int) -> None:
-    finding = sim.run(f"run {options} --no-shrink --seed {sim.search(options, variant, mean)['seed']}", 1).out
+    seed = sim.search(options, variant, mean)["seed"]
+    finding = sim.run(f"run {options} --no-shrink --seed {seed} --check all,{variant.partition('/')[0]}", 1).out
     assert "  observed: " in finding
     for text in (finding, sim.run(f"explain {variant}").out):
         assert re.findall(r"run with --ignore (\S+)", text) == [variant]
