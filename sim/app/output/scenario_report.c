@@ -108,7 +108,7 @@ static void print_failure(const struct scenario_report *report) {
     const struct advice_context advice = {
         .wording = wording, .signature = topic, .is_verbose = report->is_verbose};
     if (r->has_died || r->play.outcome == PLAY_VIOLATED) advice_print_cause(&advice, v);
-    print_kept_signature(report->job->scenario, topic);
+    if (r->has_finding) print_kept_signature(report->job->scenario, topic);
     advice_print_creation_crash(wording, &r->place.circumstances);
     advice_print_peer_names(wording);
     advice_print_logs(wording, report->logs);

@@ -13,7 +13,7 @@ def test_a_test_of_that_time_that_ends_at_the_commit_waits_for_the_deadline(sim)
 
 
 @pytest.mark.parametrize("check, version, status", [
-    ("vote-once", "0.7.0", 1), ("vote-once", "0.8.0", 0), ("vote-once", "0.10.0", 0), ("vote-once", "1.0.0", 0),
+    ("vote-once", "0.7.0", 3), ("vote-once", "0.8.0", 0), ("vote-once", "0.10.0", 0), ("vote-once", "1.0.0", 0),
     ("configuration", "0.8.0", 1)])
 def test_a_newer_test_waits_only_if_it_was_kept_for_that_check(sim, check, version, status):
     sim.shell(f"sed -i '1a kept \"{check}\" by {version}' removal.scn")
@@ -22,7 +22,7 @@ def test_a_newer_test_waits_only_if_it_was_kept_for_that_check(sim, check, versi
 
 def test_the_scenario_of_a_known_finding_waits_for_the_deadline_too(sim):
     sim.shell("sed -i 's/no violation/violation configuration/' removal.scn && echo 'configuration/* | A bug | removal.scn' >known")
-    assert "is still leader" in sim.run("replay removal.scn --node ./never_hands_over.so --expect pass", 1).text
+    assert "is still leader" in sim.run("replay removal.scn --node ./never_hands_over.so --expect pass", 3).text
     campaign = "run --known known --profile calm --steps 10 --seeds 1..1 --node"
     assert "stale entry" not in sim.run(f"{campaign} ./never_hands_over.so").text
     assert "stale entry" in sim.run(f"{campaign} ./hand_over.so").text
@@ -31,7 +31,7 @@ def test_the_scenario_of_a_known_finding_waits_for_the_deadline_too(sim):
 def test_that_scenario_may_end_at_another_known_finding_before_the_deadline(sim):
     campaign = "run --known known --profile calm --steps 10 --seeds 1..1 --node mutant:P01"
     sim.shell('cp "$ROOT/fuzz/mutants/scenarios/P01.scn" . && echo "configuration/leader-not-voter | A bug | P01.scn" >known')
-    assert "new finding" in sim.run(campaign, 1).text
+    assert "new finding" in sim.run(campaign, 3).text
     sim.shell("echo 'promise-durable/* | Another bug' >>known")
     assert "new finding" not in sim.run(campaign).text
 

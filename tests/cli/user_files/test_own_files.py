@@ -144,12 +144,12 @@ def test_a_finding_takes_another_name_only_after_an_edit(sim):
     assert {name: Path(first[name]).read_bytes() for name in edited} == edited
 
 
-@pytest.mark.parametrize("command", ["explore --node mutant:E03", "merge shard.json", "check-node hosted:E03 -j 1"])
-def test_a_repeated_command_adds_no_file(sim, command):
+@pytest.mark.parametrize("command, status", [("explore --node mutant:E03", 1), ("merge shard.json", 1), ("check-node hosted:E03 -j 1", 3)])
+def test_a_repeated_command_adds_no_file(sim, command, status):
     sim.run(f"{FINDS} --out shard --format json >shard.json", 1)
-    sim.run(command, 1)
+    sim.run(command, status)
     names = set(snapshot())
-    sim.run(command, 1)
+    sim.run(command, status)
     assert set(snapshot()) == names
 
 

@@ -10,7 +10,11 @@ def outcomes(sim, options, status):
     return {Path(record["file"]).stem: record for record in sim.json(f"replay kept {options}", status).records("scenario")}
 
 
-@pytest.mark.parametrize("version, count, outdated", [("0.5.0", 81, {"C01", "C15", "PV3"}), ("0.6.0", 88, set()), ("0.7.0", 68, set())])
+@pytest.mark.parametrize("version, count, outdated", [
+    ("0.5.0", 81, {"C01", "C15", "PV3"}),
+    ("0.6.0", 88, set()),
+    ("0.7.0", 68, {"C01", "C05"}),  # Both end at a commit by two of four voters, which is safe.
+])
 def test_each_fails_or_says_why_it_cannot(sim, version, count, outdated):
     sim.shell(f"tar -xzf {version}.tar.gz")
     with_bug = outcomes(sim, "", 1)

@@ -24,4 +24,4 @@ def test_a_correct_node_passes_or_skips_each_test(sim, node, expected):
 
 @pytest.mark.parametrize("node", TESTS)
 def test_a_broken_core_fails_the_test_of_its_capability(sim, node):
-    assert answer(sim.json(f"check-node ./{node}.so", 1), TESTS[node]) == "failed"
+    assert answer(sim.json(f"check-node ./{node}.so", 3 if node == "survives_failed_write" else 1), TESTS[node]) == "failed"

@@ -74,7 +74,7 @@ def test_the_text_has_the_hint_about_nondeterminism(sim):
 
 
 def test_an_ordinary_violation_is_no_nondeterminism(sim):
-    test = Answers(sim, "", 1, "hosted:P01")["is deterministic"]
+    test = Answers(sim, "", 3, "hosted:P01")["is deterministic"]
     assert test["answer"] == "not supported" and "the failure of an earlier test" in test["needs"]
 
 
@@ -96,4 +96,4 @@ def test_a_rare_bug_is_found_from_level_0_on(sim, node, name, variant):
 
 @pytest.mark.parametrize("variant", ["level1", ""])
 def test_a_vote_for_a_stale_log_is_found_from_level_1_on(sim, variant):
-    assert Answers(sim, variant, 1, "./votes_for_any_log.so")["whose log is behind"]["answer"] == "failed"
+    assert Answers(sim, variant, 1 if variant else 3, "./votes_for_any_log.so")["whose log is behind"]["answer"] == "failed"

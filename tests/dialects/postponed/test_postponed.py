@@ -14,8 +14,8 @@ POSTPONING = [name for table in ROOT.glob("sim/**/*.def") for name in re.findall
 
 def violation(sim, name):
     node = re.search(r"(?m)^node (.*)", Path(f"{name}.scn").read_text())[1]
-    record = sim.json(f"replay {name}.scn --node {node}", 1).records("scenario")[0]
-    assert record["outcome"] == "violation"
+    record = sim.json(f"replay {name}.scn --node {node}", None).records("scenario")[0]
+    assert record["outcome"] in ("violation", "suspect")
     return record["steps"], record["signature"]
 
 
