@@ -3,6 +3,7 @@
 #ifndef THREADED_ENTRY_H
 #define THREADED_ENTRY_H
 
+#include <link.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stddef.h>
@@ -19,6 +20,8 @@ struct threaded_services {
     const char *(*function_name)(uintptr_t address);
     /* The real thread's variables of a module with thread-local storage. */
     void *(*thread_storage)(size_t module);
+    /* dl_iterate_phdr() for the namespace of the program. */
+    int (*visit_objects)(int (*visit)(struct dl_phdr_info *, size_t, void *), void *context);
     void (*start_ticks)(void);         /* Does nothing if this process already gets them. */
     volatile char *traps_system_calls; /* system_call_trap.h; start_ticks() renews it in a child. */
     /* The program's hooks of LLVM's SanitizerCoverage; NULL if it has none. */

@@ -117,6 +117,12 @@ void *__tls_get_addr(const size_t module_and_offset[2]);
 
 static void *thread_storage(size_t module) { return __tls_get_addr((size_t[]){module, 0}); }
 
+/* dl_iterate_phdr() takes the namespace from its return address, so this must not be a tail call. */
+static int visit_objects(int (*visit)(struct dl_phdr_info *, size_t, void *), void *context) {
+    const volatile int result = dl_iterate_phdr(visit, context);
+    return result;
+}
+
 /* The dynamic linker cannot be left in the middle of a constructor, except by ending the process. */
 static void refuse(const char *reason) {
     enum { EXIT_INVALID_INPUT = 2 };
@@ -131,6 +137,7 @@ void __sanitizer_cov_pcs_init(const uintptr_t *begin, const uintptr_t *end) __at
 
 static const struct threaded_services services = {.function_name = function_name_at,
                                                   .thread_storage = thread_storage,
+                                                  .visit_objects = visit_objects,
                                                   .start_ticks = start_ticks,
                                                   .traps_system_calls = &system_call_trap_is_on,
                                                   .add_counters =

@@ -58,9 +58,7 @@ static int add_object(struct dl_phdr_info *info, size_t size, void *unused) {
     return 0;
 }
 
-/* dl_iterate_phdr() takes the namespace from its return address, so this must not be a tail call. */
 void runtime_objects_scan(void) {
     runtime_object_count = 0;
     dl_iterate_phdr(add_object, NULL);
-    __asm__ volatile("" ::: "memory");
 }

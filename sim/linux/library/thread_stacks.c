@@ -1,6 +1,7 @@
 /* thread_stacks.c - each thread unwinds its own stack, and the program names the functions. */
 #include "thread_stacks.h"
 
+#include <dlfcn.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -43,6 +44,7 @@ static struct scratch {
 
 static const struct thread *kept_thread;
 static uintptr_t own_begin, own_end; /* The runtime's code. */
+static bool is_unwinding;
 
 /* ---- frames ---- */
 
@@ -56,9 +58,21 @@ static _Unwind_Reason_Code add_frame(struct _Unwind_Context *context, void *argu
     return stack->depth < FRAMES_MAX ? _URC_NO_REASON : _URC_END_OF_STACK;
 }
 
+/* A libgcc that was built for glibc 2.34 or earlier, as that of conda-forge is, finds its tables with
+ * this function, which lists only the namespace of its caller. The stack of a thread that got a signal
+ * begins with the program's handler, so the unwinder must see the program's namespace, too. */
+REPLACES int dl_iterate_phdr(int (*visit)(struct dl_phdr_info *, size_t, void *), void *context) {
+    static __typeof__(dl_iterate_phdr) *real;
+    if (real == NULL) *(void **)&real = dlsym(RTLD_NEXT, "dl_iterate_phdr");
+    const int result = real(visit, context);
+    return result == 0 && is_unwinding ? runtime_services->visit_objects(visit, context) : result;
+}
+
 static void unwind(void *stack) {
     threaded_quiet_begin();
+    is_unwinding = true;
     _Unwind_Backtrace(add_frame, stack);
+    is_unwinding = false;
     threaded_quiet_end();
 }
 
