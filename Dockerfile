@@ -3,7 +3,7 @@ FROM debian:12 AS build
 COPY . /source
 RUN /source/dev release "$(uname -m)" && \
     mkdir /raftsim && tar -xzf /source/build-release/dist/*.tar.gz -C /raftsim --strip-components=1
-RUN apt-get install -y -qq --no-install-recommends ca-certificates golang-go && /source/tools/setup/toolchain.sh go 1.26.8 /go
+RUN apt-get install -y -qq --no-install-recommends ca-certificates golang-go && /source/tools/setup/toolchain.sh go 1.27.5 /go
 
 FROM debian:13
 RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates g++ git make python3-pytest && \

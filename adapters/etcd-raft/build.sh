@@ -40,7 +40,8 @@ use_library() {
 use_module() {
     if [ "$1" = go.etcd.io/etcd ]; then use_library "$1/raft" "$3/raft"; else use_library "$1" "$3"; fi
     [ ! -f "$3/go.mod" ] || require_go "$3/go.mod"
-    printf 'module adapter\ngo 1.19\nrequire %s %s\nrequire raftsim v0.0.0\nreplace raftsim => ../../sdk/go/raftsim\n' "$1" "$2" >go.mod
+    printf 'module adapter\ngo 1.27.0\nrequire %s %s\nrequire raftsim v0.0.0\nreplace raftsim => ../../sdk/go/raftsim\n' "$1" "$2" >go.mod
+    require_go go.mod
     [ -z "$tags" ] || rm api_pointers.go
     export GOFLAGS="${GOFLAGS:-$(go env GOFLAGS)} -mod=mod"
 }

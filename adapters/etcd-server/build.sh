@@ -15,7 +15,7 @@ select_go "$work" "$work/buildnode"
 
 # Another etcd needs its own versions of gRPC and of all other modules, so none of the pinned ones may stay.
 if [ -n "$version$path" ]; then
-    printf 'module etcd-server\ngo 1.25.0\nrequire raftsim v0.0.0\nreplace raftsim => ../../sdk/go/raftsim\n' >go.mod
+    printf 'module etcd-server\ngo 1.27.0\nrequire raftsim v0.0.0\nreplace raftsim => ../../sdk/go/raftsim\n' >go.mod
     export GOFLAGS="${GOFLAGS:-} -mod=mod"
 fi
 if [ -n "$version" ]; then

@@ -9,7 +9,7 @@ fail() {
     exit 2
 }
 
-command -v go >/dev/null || fail "lab needs Go 1.21 or later, and 'go' is not on the PATH; see https://go.dev/dl/"
+command -v go >/dev/null || fail "lab needs Go 1.27, and 'go' is not on the PATH; see https://go.dev/dl/"
 export GOWORK=off GO111MODULE=on GOFLAGS=
 compiler=$(cd / && go env CC)
 command -v "${compiler%% *}" >/dev/null || fail "lab needs a C compiler, and '$compiler' is not on the PATH (Debian: apt install gcc)"

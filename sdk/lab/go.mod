@@ -1,6 +1,6 @@
 module raftsimlab
 
-go 1.25
+go 1.27.0
 
 require raftsim v0.0.0
 

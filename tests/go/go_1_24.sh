@@ -1,24 +1,44 @@
 #!/bin/sh
-# go_1_24.sh RAFTSIM - with the Go of Debian 13, `raftsim lab`, `raftsim adapters build` and `go test` build their nodes with Go 1.26.
+# go_1_24.sh RAFTSIM - with the Go of Debian 13 first on the PATH, `raftsim lab`, `raftsim adapters build` and `go test` build their
+# nodes with Go 1.27.
 # suite: full
-# shellcheck source=sdk/go/tests/version_lib.sh
-. "$(dirname "$0")/../../sdk/go/tests/version_lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
+require go cc jq
+export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.
+"$root/sdk/lab/tests/assemble.sh" solution 2025 || exit 1 # Its go.mod asks for Go 1.22.
+
+is_built_by_1_27() {
+    command_exits 0 go version "$1"
+    has out "$1: go1.27."
+}
+
+# hashicorp_digest - builds the adapter, and prints the digest of a campaign.
+hashicorp_digest() {
+    exits 0 adapters build hashicorp-raft
+    exits 0 run --node build/adapters/hashicorp-raft.so --known "$root/adapters/hashicorp-raft/known.txt" --seeds 1..20 --no-shrink --format json
+    query summary.digest
+}
+
 expected=$(hashicorp_digest)
-put_first go1.24.4
-rejects 'export GOTOOLCHAIN=auto' lab solution --quiet
+goroot=$(GOTOOLCHAIN=go1.24.4 go env GOROOT) || exit 1
+export PATH="$goroot/bin:$PATH" GOTOOLCHAIN=local
+unset GOROOT
+equal "$(go env GOVERSION)" go1.24.4 "the first Go on the PATH"
+expect 2 'it needs Go 1.27' lab solution --quiet
 
 GOTOOLCHAIN=auto
-lab_passes go1.26.8
-prints 'using go1.26.8, because go1.24.4'
+expect_json 0 'summary | .level == 2 and .runs == 10' lab solution -j 1 --seeds 1..10 --check-determinism
+prints 'using go1.27.5, because go1.24.4'
+is_built_by_1_27 build/lab/solution.so
 equal "$(hashicorp_digest)" "$expected" "the digest with the selected Go"
-is_built_by go1.26.8 build/adapters/hashicorp-raft.so
-expect 0 'using go1.26.8, because go1.24.4' adapters build etcd-raft
-is_built_by go1.26.8 build/adapters/etcd-raft.so
+is_built_by_1_27 build/adapters/hashicorp-raft.so
+expect 0 'using go1.27.5, because go1.24.4' adapters build etcd-raft
+is_built_by_1_27 build/adapters/etcd-raft.so
 
-# With the example's own go.mod, go would switch to 1.25 before buildnode runs.
+# Here go itself switches, because of the example's go.mod.
 cp -R "$root/sdk/go/raftsim" "$root/sdk/go/example" . && cd example || exit 1
-edit "$root/sdk/go/example/go.mod" go.mod 's/^go .*/go 1.24/'
 command_exits 0 env RAFTSIM="$raftsim" RAFTSIM_SEEDS=1..10 go test -vet=off -v .
-prints 'using go1.26.8, because go1.24.4' '10 passed'
-is_built_by go1.26.8 libnode.so
+prints '10 passed'
+is_built_by_1_27 libnode.so
 finish

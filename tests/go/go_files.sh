@@ -5,7 +5,6 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require go cc jq
-case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 1.27" ;; esac
 quick_go_builds
 
 cp -R "$root/sdk/go/raftsim" "$root/sdk/go/tests/files" .

@@ -5,7 +5,6 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require go cc
-case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "the stand-in needs the sources of Go 1.25 to 1.27" ;; esac
 go -C "$root/sdk/go/raftsim" build -trimpath -buildvcs=false -o "$work/buildnode" ./cmd/buildnode || exit 1
 REAL_ROOT=$(go env GOROOT) REAL_VERSION=$(go env GOVERSION) GOCACHE=$(go env GOCACHE)
 export REAL_ROOT REAL_VERSION GOCACHE WORK="$work" XDG_CACHE_HOME="$work/cache"
@@ -17,7 +16,7 @@ printf '#!/bin/sh\necho "the downloaded go runs $*"\n' >downloaded/bin/go
 cat >installed/bin/go <<'END'
 #!/bin/sh
 version=$INSTALLED place=installed
-case $GOTOOLCHAIN in go1.2[67].*) version=$REAL_VERSION place=downloaded ;; esac
+case $GOTOOLCHAIN in go1.27.*) version=$REAL_VERSION place=downloaded ;; esac
 [ $place = installed ] || [ -z "${OFFLINE:-}" ] || { echo "go: download $GOTOOLCHAIN: no network" >&2 && exit 1; }
 case $1,$2 in
 env,-json) printf '{"GOVERSION": "%s", "GOROOT": "%s", "GOTOOLCHAIN": "%s", "GOMOD": "%s"}\n' "$version" "$WORK/$place" "$GOTOOLCHAIN" "$PWD/go.mod" ;;
@@ -42,12 +41,12 @@ selects() {
     command_exits 0 ./buildnode -toolchain
     equal "$(cat out)" "$2+auto" "the toolchain for $1"
 }
-selects go1.21.0 go1.26.8 'go1.21.0 is not one of the supported releases, Go 1.25 to 1.27'
-selects 'go1.24.4 X:nocoverageredesign' go1.26.8 'go1.24.4 X:nocoverageredesign is not one of'
-selects go1.28rc1 go1.27.5 'go1.28rc1 is not one of'
-(GOTOOLCHAIN=go1.28.0+auto && selects go1.28.0 go1.27.5 'go1.28.0 is not one of')
+selects go1.21.0 go1.27.5 'go1.21.0 is not the supported release, Go 1.27'
+selects 'go1.24.4 X:nocoverageredesign' go1.27.5 'go1.24.4 X:nocoverageredesign is not the supported'
+selects go1.28rc1 go1.27.5 'go1.28rc1 is not the supported'
+(GOTOOLCHAIN=go1.28.0+auto && selects go1.28.0 go1.27.5 'go1.28.0 is not the supported')
 printf 'package runtime\n' >installed/src/runtime/runtime2.go
-selects go1.26.99 go1.26.8 'runtime2.go: the anchor "type g struct" occurs 0 times, not once'
+selects go1.27.98 go1.27.5 'runtime2.go: the anchor "type g struct" occurs 0 times, not once'
 printf '\ntype g struct {\n}\n\ntype g struct {\n}\n' >installed/src/runtime/runtime2.go
 selects go1.27.99 go1.27.5 'runtime2.go: the anchor "type g struct" occurs 2 times, not once'
 
@@ -66,15 +65,14 @@ refuses() {
     shift 2
     prints "$@"
 }
-refuses go1.19.8 '' 'go1.19.8 is not one of' 'cannot download another; unpack https://go.dev/dl/go1.26.8.linux-'
 for setting in local path go1.28.0; do
     refuses go1.28.0 $setting "GOTOOLCHAIN=$setting forbids a download" 'export GOTOOLCHAIN=auto' 'https://go.dev/dl/go1.27.5.'
 done
-(export OFFLINE=1 && refuses go1.24.4 auto 'no network' 'cannot download go1.26.8; try again with access to the Go module proxy, or unpack')
+(export OFFLINE=1 && refuses go1.24.4 auto 'no network' 'cannot download go1.27.5; try again with access to the Go module proxy, or unpack')
 printf 'module example\n\ngo 1.28.0\n' >go.mod
 refuses go1.28.0 auto "$work/go.mod requires Go 1.28; lower that with: go mod edit -go=1.27.0"
 printf 'module example\n\ngo 1.27.0\n\ntoolchain go1.28.0\n' >go.mod
-selects go1.28.0 go1.27.5 'go1.28.0 is not one of'
+selects go1.28.0 go1.27.5 'go1.28.0 is not the supported'
 rm go.mod
 
 # ---- the commands of raftsim ----
@@ -83,15 +81,15 @@ INSTALLED=go1.24.4
 # continues CODE ARGUMENT... - the command selects a toolchain for its later go commands, and then fails for another reason.
 continues() {
     exits "$@"
-    prints "using go1.26.8, because go1.24.4"
-    matches commands '^go1.26.8\+auto '
+    prints "using go1.27.5, because go1.24.4"
+    matches commands '^go1.27.5\+auto '
     rm commands
 }
 continues 2 lab installed
 export GOPROXY=off
 for adapter in hashicorp-raft@1.99.0 dragonboat@4.99.0; do continues 3 adapters build $adapter; done
 mkdir -p future/tracker && touch future/raft.go future/rawnode.go && printf 'module go.etcd.io/raft/v3\ngo 1.999\n' >future/go.mod
-expect 3 "using go1.26.8, because go1.24.4" adapters build etcd-raft --path future
+expect 3 "using go1.27.5, because go1.24.4" adapters build etcd-raft --path future
 prints "needs Go 1.999, but this is $REAL_VERSION"
 
 GOTOOLCHAIN=local

@@ -7,7 +7,6 @@
 # shellcheck source=sdk/tests/fake_host.sh
 . "$root/sdk/tests/fake_host.sh"
 require go cc
-case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 1.27" ;; esac
 tests=$root/sdk/go/tests/goroutines
 quick_go_builds
 GOCACHE=$(go env GOCACHE)
@@ -35,9 +34,8 @@ transcripts() {
 }
 transcripts calls timing failures options reports deferred locked shared start start-sleeps streams connections outside
 (export EXCLUDE=1 && transcripts options)
-# These are the defaults of a module for Go 1.22 or earlier. Go 1.27 has removed the buffered timer channels.
-case $(go env GOVERSION) in go1.2[56]*) old=asynctimerchan=1,randseednop=0 ;; *) old=randseednop=0 ;; esac
-GODEBUG=$old transcripts calls timing
+# This is the default of a module for Go 1.23 or earlier.
+GODEBUG=randseednop=0 transcripts calls timing
 
 # ---- each source of nondeterminism ----
 

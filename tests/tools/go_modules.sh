@@ -83,7 +83,6 @@ lacks err undefined
 
 cp -R "$root/sdk/go/example" "$root/sdk/go/raftsim" "$work"
 cd "$work/example" || exit 1
-go list -m >/dev/null 2>&1 || skip "the example with goroutines needs a later Go"
 command_exits 0 go mod vendor
 rm -r ../raftsim
 command_exits 0 go test

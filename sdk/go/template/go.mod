@@ -1,6 +1,6 @@
 module node
 
-go 1.19
+go 1.27.0
 
 require raftsim v0.0.0
 

@@ -20,7 +20,7 @@ type solution struct {
 	directory string // Absolute.
 	root      string // The directory of the module, or the one that GOPATH calls src.
 	module    string
-	goVersion string // Of the module's go.mod. It decides the meaning of loop variables and timers.
+	goVersion string // Of the module's go.mod. It decides the meaning of loop variables.
 	edition   string
 	rules     profile.Rules
 	isModular bool // From 2025: the persister and ApplyMsg have packages of their own.

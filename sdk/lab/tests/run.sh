@@ -4,10 +4,6 @@
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 require go cc jq
-case $(go env GOVERSION) in
-go1.2[5-7].*) ;;
-*) skip "this test needs Go 1.25 to 1.27" ;;
-esac
 
 if is_full; then seeds=30; else seeds=10; fi
 

@@ -1,6 +1,6 @@
 module files
 
-go 1.25
+go 1.27.0
 
 require (
 	golang.org/x/sys v0.34.0

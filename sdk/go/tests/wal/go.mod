@@ -1,6 +1,6 @@
 module wal
 
-go 1.25
+go 1.27.0
 
 require (
 	github.com/hashicorp/go-hclog v0.14.1

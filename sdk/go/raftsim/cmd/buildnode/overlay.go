@@ -5,9 +5,10 @@ import (
 	"embed"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
-	"sort"
+	"slices"
 	"strings"
 )
 
@@ -17,9 +18,9 @@ var sources embed.FS
 // overlay maps paths below GOROOT/src to their new contents.
 type overlay map[string]string
 
-func generate(source string, r release) (overlay, error) {
+func generate(source string) (overlay, error) {
 	o := overlay{}
-	for _, e := range allEdits(r) {
+	for _, e := range allEdits() {
 		if _, isRead := o[e.file]; !isRead {
 			text, err := os.ReadFile(filepath.Join(source, e.file))
 			if err != nil {
@@ -41,7 +42,7 @@ func generate(source string, r release) (overlay, error) {
 		o[path] = string(text)
 	}
 	roots, err := standardRoots(source)
-	o["runtime/sim_release.go"] = fmt.Sprintf("package runtime\n\n%s\n\nconst SimStandardRoots = %q\n", declarations(r), roots)
+	o["runtime/sim_roots.go"] = fmt.Sprintf("package runtime\n\nconst SimStandardRoots = %q\n", roots)
 	return o, err
 }
 
@@ -79,11 +80,7 @@ func (e edit) apply(text string) (string, error) {
 // store writes the overlay to a directory that is named after its contents, and returns the path of
 // the file for go build -overlay. Builds may run at the same time.
 func (o overlay) store(source, cache string) (string, error) {
-	paths := make([]string, 0, len(o))
-	for path := range o {
-		paths = append(paths, path)
-	}
-	sort.Strings(paths)
+	paths := slices.Sorted(maps.Keys(o))
 	hash := sha256.New()
 	fmt.Fprintf(hash, "%q %q", source, cache)
 	for _, path := range paths {

@@ -1,6 +1,6 @@
 package main
 
-// This file selects the Go toolchain. It must compile with Go 1.19, to tell its users what to do.
+// This file selects the Go toolchain.
 
 import (
 	"crypto/sha256"
@@ -16,23 +16,13 @@ import (
 	"strings"
 )
 
-// A release of Go is its minor version: 26 stands for Go 1.26 and its patches.
+// A release of Go is its minor version: 27 stands for Go 1.27 and its patches.
 type release int
 
 const (
-	oldestSupported release = 25
-	newestSupported release = 27
-	firstSwitching  release = 21 // Earlier releases ignore GOTOOLCHAIN.
+	supported   release = 27
+	replacement         = "go1.27.5" // It builds the node if the installed Go is not supported.
 )
-
-// replacement names the toolchain to use instead of one that is not supported. Users of an older Go get 1.26, the last
-// release that gives a module below go 1.23 the buffered timer channels which it has for them.
-func replacement(r release) string {
-	if r <= 26 {
-		return "go1.26.8"
-	}
-	return "go1.27.5"
-}
 
 // findRelease returns the number in the first group of the pattern, or 0.
 func findRelease(pattern, text string) release {
@@ -64,10 +54,10 @@ func inspect(variables ...string) (t toolchain, err error) {
 
 // adapt returns the overlay, or the reason why the toolchain is not supported. Even a patch release may move an anchor.
 func (t toolchain) adapt() (overlay, error) {
-	if t.release() < oldestSupported || t.release() > newestSupported {
-		return nil, fmt.Errorf("%s is not one of the supported releases, Go 1.%d to 1.%d", t.GOVERSION, oldestSupported, newestSupported)
+	if t.release() != supported {
+		return nil, fmt.Errorf("%s is not the supported release, Go 1.%d", t.GOVERSION, supported)
 	}
-	files, err := generate(t.source(), t.release())
+	files, err := generate(t.source())
 	if err != nil {
 		return nil, fmt.Errorf("the sources of %s cannot be adapted (%w)", t.GOVERSION, err)
 	}
@@ -84,27 +74,24 @@ func selectToolchain() (toolchain, overlay) {
 	if reason == nil {
 		return installed, files
 	}
-	name := replacement(installed.release())
-	install := fmt.Sprintf("unpack https://go.dev/dl/%s.%s-%s.tar.gz and put its go/bin first on the PATH", name, runtime.GOOS, runtime.GOARCH)
+	install := fmt.Sprintf("unpack https://go.dev/dl/%s.%s-%s.tar.gz and put its go/bin first on the PATH", replacement, runtime.GOOS, runtime.GOARCH)
 	manifest, _ := os.ReadFile(installed.GOMOD) // There is none outside of a module.
 	switch required := findRelease(`(?m)^\s*go\s+1\.([0-9]+)`, string(manifest)); {
-	case required > newestSupported:
-		exit(exitUnsupported, "%v, and %s requires Go 1.%d; lower that with: go mod edit -go=1.%d.0", reason, installed.GOMOD, required, newestSupported)
-	case installed.release() < firstSwitching:
-		exit(exitUnsupported, "%v, and cannot download another; %s", reason, install)
+	case required > supported:
+		exit(exitUnsupported, "%v, and %s requires Go 1.%d; lower that with: go mod edit -go=1.%d.0", reason, installed.GOMOD, required, supported)
 	case installed.GOTOOLCHAIN != "auto" && !strings.HasSuffix(installed.GOTOOLCHAIN, "+auto"):
 		exit(exitUnsupported, "%v, and GOTOOLCHAIN=%s forbids a download; run `export GOTOOLCHAIN=auto`, or %s", reason, installed.GOTOOLCHAIN, install)
 	}
-	say("using %s, because %v", name, reason)
+	say("using %s, because %v", replacement, reason)
 	// Without "+auto", a line "toolchain" in go.mod cannot lead back to the unsupported Go.
-	selected, err := inspect("GOTOOLCHAIN=" + name)
+	selected, err := inspect("GOTOOLCHAIN=" + replacement)
 	if err != nil {
-		exit(exitUnsupported, "cannot download %s; try again with access to the Go module proxy, or %s", name, install)
+		exit(exitUnsupported, "cannot download %s; try again with access to the Go module proxy, or %s", replacement, install)
 	}
 	if files, err = selected.adapt(); err != nil {
 		exit(exitUnsupported, "%v; %s", err, install)
 	}
-	selected.GOTOOLCHAIN = name + "+auto" // A script may enter a module that requires a later supported release.
+	selected.GOTOOLCHAIN = replacement + "+auto" // A script may enter a module that requires a later patch release.
 	return selected, files
 }
 

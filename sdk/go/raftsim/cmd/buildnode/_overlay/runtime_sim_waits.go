@@ -82,7 +82,7 @@ func (s *Sim) abandonWaits(gp *g) {
 		s.abandonSemaphore(gp.sim.semaphore)
 	}
 	for w := gp.waiting; w != nil; w = w.waitlink {
-		if c := simChannel(w); c != nil {
+		if c := w.c.get(); c != nil {
 			simUnlink(&c.sendq, w)
 			simUnlink(&c.recvq, w)
 		}
