@@ -4,7 +4,7 @@
 # output: program
 # shellcheck source=adapters/scripts/build_lib.sh
 . "$(dirname "$(realpath "$0")")/../scripts/build_lib.sh"
-python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' || unsupported "the adapter of PySyncObj needs Python 3.10 or later"
+python3 -c 'import sys; sys.exit(sys.version_info < (3, 15))' || unsupported "the adapter of PySyncObj needs Python 3.15 or later"
 if [ -n "$version" ] && ! printf '%s\n' 0.3.11 "$version" | sort -C -V; then
     unsupported "PySyncObj $version is not supported: the adapter needs 0.3.11 or later"
 fi

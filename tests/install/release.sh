@@ -73,7 +73,7 @@ works
 readme='my raftsim/share/raftsim/sdk/python/README.md'
 raftsim replay --quiet "$(raftsim list paths | sed -n 's/^scenarios *//p')"
 . 'my venv/bin/activate'
-eval "$(grep '^pip install' "$readme") --quiet"
+eval "$(grep '^pip install' "$readme") --quiet --ignore-requires-python" # Debian's Python is older.
 python3 -c 'import raftsim.testing'
 SCRIPT
 done

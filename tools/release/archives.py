@@ -38,7 +38,7 @@ def write_tarball(prefix: Path, architecture: str, directory: Path) -> Path:
 def metadata_files(tag: str) -> dict[str, bytes]:
     """Returns the files of a wheel's directory `dist-info`, without its record."""
     metadata = (f"Metadata-Version: 2.1\nName: raftsim\nVersion: {project_version()}\n"
-                "Summary: Deterministic simulation testing and fuzzing for Raft\nLicense: MIT\nRequires-Python: >=3.10\n")
+                "Summary: Deterministic simulation testing and fuzzing for Raft\nLicense: MIT\nRequires-Python: >=3.11\n")
     wheel = f"Wheel-Version: 1.0\nGenerator: raftsim\nRoot-Is-Purelib: false\nTag: {tag}\n"
     return {"LICENSE": (ROOT / "LICENSE").read_bytes(), "METADATA": metadata.encode(), "WHEEL": wheel.encode()}
 

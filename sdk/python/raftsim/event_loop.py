@@ -231,7 +231,7 @@ class EventLoop(asyncio.BaseEventLoop):
         if isinstance(error, self._tolerated):
             self._host.log(f"a task or callback has ended with {type(error).__name__}: {error}")
             return None
-        if sys.version_info >= (3, 11) and isinstance(error, BaseExceptionGroup):  # noqa: F821
+        if isinstance(error, BaseExceptionGroup):
             return next((fault for fault in map(self._fault_in, error.exceptions) if fault is not None), None)
         return error
 

@@ -177,8 +177,6 @@ def install() -> None:
     pairs += [(function, _draw(name)) for name, function in vars(random).items()
               if isinstance(getattr(function, "__self__", None), random.Random)]
     pairs += [(function, _start_thread) for name, function in vars(_thread).items() if name.startswith("start_")]
-    if sys.version_info < (3, 11):  # Later versions take no coroutines.
-        pairs.append((asyncio.wait, _in_order(asyncio.wait)))
     _replace(pairs)
     _seed_generators()
     _track_locks()

@@ -82,11 +82,11 @@ class Exercises(aio.Node):
         self.loop.call_later(0, order.clear)
         while order:
             await asyncio.sleep(0)
-        if sys.version_info >= (3, 11):
-            async def wait() -> None:
-                async with asyncio.timeout(0.01), asyncio.TaskGroup() as group:
-                    group.create_task(asyncio.sleep(1))
-            await raises(TimeoutError, wait())
+
+        async def wait() -> None:
+            async with asyncio.timeout(0.01), asyncio.TaskGroup() as group:
+                group.create_task(asyncio.sleep(1))
+        await raises(TimeoutError, wait())
 
     async def primitives(self) -> None:
         lock, queue, closed = asyncio.Lock(), asyncio.Queue[int](1), asyncio.Event()
