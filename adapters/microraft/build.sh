@@ -8,7 +8,7 @@ case $version in
 0.[0-4] | 0.[0-4].*) unsupported "MicroRaft $version is not supported: the adapter needs the storage interface of 0.5 or later" ;;
 esac
 case $(javac -version 2>&1) in
-*'javac 1.'* | *'javac 9'* | *'javac 1'[0-6]*) unsupported "the adapter of MicroRaft needs Java 17 or later" ;;
+*'javac 1'* | *'javac 9'* | *'javac 2'[0-4]*) unsupported "the adapter of MicroRaft needs Java 25 or later" ;;
 esac
 
 copy_project sdk/java/src

@@ -8,7 +8,7 @@
 
   <properties>
     <microraft.version>0.9</microraft.version>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -32,7 +32,7 @@
     <dependency>
       <groupId>com.github.spotbugs</groupId>
       <artifactId>spotbugs-annotations</artifactId>
-      <version>4.8.6</version>
+      <version>4.10.5</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>
@@ -60,7 +60,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <!-- Concatenation through invokedynamic would slow down each start of the JVM. -->
           <compilerArgument>-XDstringConcat=inline</compilerArgument>
@@ -73,7 +73,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
         <configuration>
           <includeScope>runtime</includeScope>
           <outputDirectory>target/lib</outputDirectory>

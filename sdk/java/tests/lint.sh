@@ -4,7 +4,7 @@
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 cp -R "$sdk/." .
-succeeds javac --release 17 -Xlint:all -Xdoclint:all,-missing -Werror -d classes src/main/java/*/*.java \
+succeeds javac --release 25 -Xlint:all -Xdoclint:all,-missing -Werror -d classes src/main/java/*/*.java \
     template/src/main/java/*/*.java tests/*.java
 # The threaded mode compiles only with its JDK, and partly into that JDK's own module.
 jdk=$(threads/java.sh --jdk) || exit 1
@@ -15,7 +15,7 @@ exports='--add-exports java.base/jdk.internal.raftsim=ALL-UNNAMED --add-exports 
     succeeds $javac --patch-module java.base=threads/base -d base threads/base/*/*/*.java threads/base/*/*/*/*.java
     succeeds $javac --patch-module java.base=base $exports -cp classes -d launcher threads/launcher/*/*.java
 }
-succeeds javac --release 17 -Xlint:all -Werror -cp classes -d sample threads/template/src/main/java/*/*.java tests/threads/*.java
+succeeds javac --release 25 -Xlint:all -Werror -cp classes -d sample threads/template/src/main/java/*/*.java tests/threads/*.java
 for adapter in microraft kraft ratis sofajraft; do
     mkdir "tests/$adapter"
     cp -R "$root/adapters/$adapter/src" "$root/adapters/$adapter/reproduce" "tests/$adapter"

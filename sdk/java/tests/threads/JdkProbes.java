@@ -117,14 +117,10 @@ final class JdkProbes {
                 pool.submit(() -> 1).get());
     }
 
-    /** The tests are also compiled for Java 17, which has no virtual threads. */
     static Object virtualThreadInheritsNothing() throws Exception {
         ThreadLocal<String> local = new InheritableThreadLocal<>();
         local.set("inherited");
-        Class<?> type = Class.forName("java.lang.Thread$Builder");
-        Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-        type.getMethod("inheritInheritableThreadLocals", boolean.class).invoke(builder, false);
-        ThreadFactory factory = (ThreadFactory) type.getMethod("factory").invoke(builder);
+        ThreadFactory factory = Thread.ofVirtual().inheritInheritableThreadLocals(false).factory();
         return Executors.newSingleThreadExecutor(factory).submit(local::get).get();
     }
 
