@@ -21,6 +21,6 @@ elif [ -f "$prefix/lib/libnuraft.so" ]; then
 else
     unsupported "NuRaft is not installed in $prefix: it lacks lib/libnuraft.a and lib/libnuraft.so"
 fi
-c++ -std=c++17 -fvisibility=hidden -O2 -g1 -Wall -Wextra -fPIC -pthread "-I$root/include" "-I$root/sdk/c/include" "-I$root/sdk/cpp/include" \
+c++ -std=c++23 -fvisibility=hidden -O2 -g1 -Wall -Wextra -fPIC -pthread "-I$root/include" "-I$root/sdk/c/include" "-I$root/sdk/cpp/include" \
     -isystem "$prefix/include" -c "$here/node.cpp" -o "$work/node.o"
 c++ -shared -pthread "$work/node.o" "$@" -o "$output"

@@ -25,7 +25,7 @@ shared=$(digest "./$("$here/../scripts/build.sh" nuraft --path "my prefix")")
 
 injected_bug_is_found 1..1000 unsynced-entries commit-quorum/too-few-copies@not-synced
 
-c++ -std=c++17 -Wall -Wextra -isystem "$NURAFT_PREFIX/include" "$here/reproduce/lost_writes.cpp" "$NURAFT_PREFIX/lib/libnuraft.a" \
+c++ -std=c++23 -Wall -Wextra -isystem "$NURAFT_PREFIX/include" "$here/reproduce/lost_writes.cpp" "$NURAFT_PREFIX/lib/libnuraft.a" \
     -pthread -o lost_writes
 for bug in stale-match empty-log-vote two-removals old-term; do
     code=0

@@ -1,5 +1,5 @@
 # The C and C++ SDKs as the header-only target raftsim::sdk, for add_subdirectory(), FetchContent or find_package(raftsim_sdk).
-cmake_minimum_required(VERSION 3.16)
+cmake_minimum_required(VERSION 4.4)
 project(raftsim_sdk LANGUAGES CXX)
 include(GNUInstallDirs)
 

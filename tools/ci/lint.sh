@@ -80,7 +80,7 @@ lint_nuraft() {
     files=$(sources '*.cpp' adapters/nuraft)
     inputs adapters/nuraft include sdk/c/include sdk/cpp/include "$NURAFT_PREFIX/include" |
         "$cached" "$tidy" --quiet --header-filter=adapters/nuraft/ "--checks=$checks,-clang-analyzer-*" $files -- \
-            -std=c++17 -Iinclude -Isdk/c/include -Isdk/cpp/include -isystem "$NURAFT_PREFIX/include"
+            -std=c++23 -Iinclude -Isdk/c/include -Isdk/cpp/include -isystem "$NURAFT_PREFIX/include"
 }
 
 lint_javascript() {

@@ -1,6 +1,6 @@
 // lost_writes.cpp - four ways in which NuRaft loses a committed write. It uses only NuRaft:
 //
-//     c++ -std=c++17 -IPREFIX/include lost_writes.cpp PREFIX/lib/libnuraft.a -pthread -o lost_writes
+//     c++ -std=c++23 -IPREFIX/include lost_writes.cpp PREFIX/lib/libnuraft.a -pthread -o lost_writes
 //     ./lost_writes stale-match | empty-log-vote | two-removals | old-term
 //
 // Exit status: 1 if the write is lost, 0 if not, 2 if an earlier step does not happen.

@@ -1,7 +1,7 @@
 CFLAGS ?= -O2 -g -Wall -Wextra
 
 libnode.so: node.c $(wildcard include/raftsim/*.h)
-	$(CC) -std=c11 -shared -fPIC -fvisibility=hidden -Iinclude $(CPPFLAGS) $(CFLAGS) node.c $(LDFLAGS) -o $@
+	$(CC) -std=c23 -shared -fPIC -fvisibility=hidden -Iinclude $(CPPFLAGS) $(CFLAGS) node.c $(LDFLAGS) -o $@
 
 test: libnode.so
 	./raftsim-test ./libnode.so

@@ -9,7 +9,7 @@ for file in template/node.c tests/test_sdk.c ../tests/fake_host.c ../tests/event
     *) checks='' defines='' ;;
     esac
     succeeds "${CLANG_TIDY:-clang-tidy-19}" --quiet --header-filter=sdk/c/ --checks="$checks" "$sdk/$file" -- \
-        -std=c11 $defines -I"$root/include" -I"$root/sdk/tests" -I"$sdk/include" -I"$root/sim"
+        -std=c23 $defines -I"$root/include" -I"$root/sdk/tests" -I"$sdk/include" -I"$root/sim"
 done
 succeeds shellcheck "$sdk/raftsim-test"
 finish

@@ -8,6 +8,10 @@ node=./libnode.so source=node.c build=make runner='make test'
 link_with_fake_host "${CC:-cc}" test_sdk -I"$sdk/include" "$sdk/tests/test_sdk.c"
 succeeds ./test_sdk
 
+# The headers are part of other people's code, which may be older.
+# shellcheck disable=SC2086 # CC may have several words.
+succeeds ${CC:-cc} -std=c11 -pedantic-errors -fsyntax-only -I"$root/include" -I"$sdk/include" "$sdk/template/node.c"
+
 accept_template
 keeps_finding commit
 

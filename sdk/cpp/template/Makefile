@@ -1,7 +1,7 @@
 CXXFLAGS ?= -O2 -g -Wall -Wextra
 
 libnode.so: node.cpp $(wildcard include/raftsim/*)
-	$(CXX) -std=c++17 -shared -fPIC -fvisibility=hidden -Iinclude $(CPPFLAGS) $(CXXFLAGS) node.cpp $(LDFLAGS) -ldl -o $@
+	$(CXX) -std=c++23 -shared -fPIC -fvisibility=hidden -Iinclude $(CPPFLAGS) $(CXXFLAGS) node.cpp $(LDFLAGS) -ldl -o $@
 
 test: libnode.so
 	./raftsim-test ./libnode.so

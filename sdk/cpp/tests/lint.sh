@@ -7,7 +7,7 @@ checks=-misc-const-correctness,-misc-non-private-member-variables-in-classes,-pe
 checks="$checks,-bugprone-reserved-identifier,-clang-analyzer-*"
 for file in template/node.cpp threads/template/node.cpp tests/test_sdk.cpp; do
     succeeds "${CLANG_TIDY:-clang-tidy-19}" --quiet --header-filter=sdk/cpp/ --checks="$checks" "$sdk/$file" -- \
-        -std=c++17 -I"$root/include" -I"$root/sdk/c/include" -I"$sdk/include" -I"$root/sdk/tests" \
+        -std=c++23 -I"$root/include" -I"$root/sdk/c/include" -I"$sdk/include" -I"$root/sdk/tests" \
         -I"$root/sim"
 done
 finish

@@ -22,7 +22,7 @@ if is_full; then
     succeeds cmake -S "$sdk" -B "$work/sdk" -DCMAKE_INSTALL_PREFIX="$work/prefix"
     succeeds cmake --install "$work/sdk"
     cat >CMakeLists.txt <<'END'
-cmake_minimum_required(VERSION 3.16)
+cmake_minimum_required(VERSION 4.4)
 project(node LANGUAGES CXX)
 find_package(raftsim_sdk REQUIRED)
 add_library(node MODULE node.cpp)

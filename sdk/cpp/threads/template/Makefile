@@ -6,7 +6,7 @@ LDFLAGS ?= -static-libstdc++ -Wl,--gc-sections
 PREEMPTION ?= -fsanitize-coverage=trace-pc
 
 libnode.so: node.cpp journal.hpp $(wildcard include/raftsim/*)
-	$(CXX) -std=c++17 -shared -fPIC -pthread -Iinclude $(PREEMPTION) $(CPPFLAGS) $(CXXFLAGS) node.cpp $(LDFLAGS) -o $@
+	$(CXX) -std=c++23 -shared -fPIC -pthread -Iinclude $(PREEMPTION) $(CPPFLAGS) $(CXXFLAGS) node.cpp $(LDFLAGS) -o $@
 
 test: libnode.so
 	./raftsim-test ./libnode.so
