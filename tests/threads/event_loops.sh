@@ -11,7 +11,7 @@ for header in asio/version.hpp uv.h; do
 done
 
 exercised libuv.so "${CC:-cc}" -O1 "$nodes/libuv_exercise.c" -luv
-exercised asio.so c++ -std=c++17 -g0 "$nodes/asio_exercise.cpp"
+exercised asio.so c++ -std=c++23 -g0 "$nodes/asio_exercise.cpp"
 for node in libuv asio; do
     passes_deterministically ./$node.so "$seeds"
     has_same_digest ./$node.so "$seeds"

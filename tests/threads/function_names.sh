@@ -73,12 +73,12 @@ impl Drop for Log {
         unsafe { *(8 as *mut u64) = 1 }
     }
 }
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn exercise(_: *const u8) {
     let _log = Log;
 }
 END
-rustc --edition 2021 --crate-type staticlib -C symbol-mangling-version=v0 node.rs || exit 1
+rustc --edition 2024 --crate-type staticlib -C symbol-mangling-version=v0 node.rs || exit 1
 exercised node.so "${CC:-cc}" libnode.a -Wl,--gc-sections -Wl,--strip-debug
 is_named node.so node::Log::drop node::Log::core::ops::drop::Drop node::Log
 finish

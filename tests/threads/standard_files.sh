@@ -8,9 +8,9 @@ require "${CXX:-c++}" rustc
 # shellcheck source=tests/threads/nodes/printing.sh
 . "$nodes/printing.sh"
 
-${CXX:-c++} -c -fPIC -std=c++17 "$nodes/standard_files.cpp" -o cpp.o
+${CXX:-c++} -c -fPIC -std=c++23 "$nodes/standard_files.cpp" -o cpp.o
 behaves_as_on_linux shared "${CXX:-c++}" cpp.o
 behaves_as_on_linux static "${CXX:-c++}" cpp.o -static-libstdc++ -static-libgcc
-rustc --edition 2021 --crate-type cdylib "$nodes/standard_files.rs"
+rustc --edition 2024 --crate-type cdylib "$nodes/standard_files.rs"
 behaves_as_on_linux rust "${CC:-cc}" -Wl,--no-as-needed "$work/libstandard_files.so"
 finish

@@ -46,7 +46,7 @@ chmod +x raftsim
 
 exercised posix.so $CC -O2 "$nodes/posix_exercise.c"
 passes_deterministically ./posix.so 1
-exercised cpp.so aarch64-linux-gnu-g++ -std=c++20 -O2 "$nodes/cpp_exercise.cpp"
+exercised cpp.so aarch64-linux-gnu-g++ -std=c++23 -O2 "$nodes/cpp_exercise.cpp"
 passes_deterministically ./cpp.so 1
 exercised failing.so $CC -O0 "$nodes/failing_exercise.c"
 check_failures ./failing.so

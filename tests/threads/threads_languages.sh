@@ -6,7 +6,7 @@
 . "$(dirname "$0")/lib.sh"
 require c++ rustc gdb
 
-c++ -std=c++20 -O1 -g -fPIC -I"$root/include" -c "$nodes/cpp_exercise.cpp" || exit 1
+c++ -std=c++23 -O1 -g -fPIC -I"$root/include" -c "$nodes/cpp_exercise.cpp" || exit 1
 exercised shared.so c++ cpp_exercise.o
 exercised static.so c++ cpp_exercise.o -static-libstdc++ -static-libgcc
 passes_deterministically ./shared.so 4
@@ -19,7 +19,7 @@ for node in shared static; do
 done
 unset CASE
 
-rustc --edition 2021 --crate-type staticlib "$nodes/rust_exercise.rs" || exit 1
+rustc --edition 2024 --crate-type staticlib "$nodes/rust_exercise.rs" || exit 1
 exercised rust.so "${CC:-cc}" librust_exercise.a -Wl,--gc-sections -Wl,--strip-debug
 passes_deterministically ./rust.so 4
 has_same_digest ./rust.so 4

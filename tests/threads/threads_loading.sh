@@ -58,7 +58,7 @@ expect 1 ' in exercise' replay printing.scn --node ./trapping.so
 
 # ---- libraries of the distribution ----
 
-${CXX:-c++} -std=c++17 -shared -fPIC "$nodes/system_libraries.cpp" node.o -lglog -lmimalloc -o libraries.so
+${CXX:-c++} -std=c++23 -shared -fPIC "$nodes/system_libraries.cpp" node.o -lglog -lmimalloc -o libraries.so
 (unset USER && simulate ./libraries.so starts.scn)
 equal "$(grep -c '^the log has the line' simulated)" 4 'the starts that have logged'
 equal "$(grep -c '^the blocks are intact' simulated)" 4 'the starts that have allocated'

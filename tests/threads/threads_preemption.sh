@@ -62,7 +62,7 @@ for CASE in compute spin; do exits 0 replay --node ./recovering.so second.scn; d
 racing_machine() {
     _output=$1
     shift
-    rustc --edition 2021 --crate-type staticlib "$@" "$nodes/rust_races.rs" || exit 1
+    rustc --edition 2024 --crate-type staticlib "$@" "$nodes/rust_races.rs" || exit 1
     library "$nodes/racing_machine.c" "$_output" -Wl,-u,race librust_races.a -Wl,--gc-sections -Wl,--strip-debug
 }
 racing_machine rust_blocks.so -Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=3 -Cllvm-args=-sanitizer-coverage-trace-pc

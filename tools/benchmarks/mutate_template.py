@@ -129,7 +129,7 @@ class Builder:
 
     def compile(self, source: Path, output: str, *options: str) -> str:
         """Returns the errors of the source. An interrupted compiler leaves no output."""
-        command = ["rustc", "--edition=2021", "-Awarnings", "-Copt-level=1", "-Cdebug-assertions", "-Cstrip=debuginfo"]
+        command = ["rustc", "--edition=2024", "-Awarnings", "-Copt-level=1", "-Cdebug-assertions", "-Cstrip=debuginfo"]
         result = subprocess.run([*command, *options, source, "-o", "partial"], cwd=self.directory, capture_output=True, text=True)
         if result.returncode == 0:
             (self.directory / "partial").rename(self.directory / output)

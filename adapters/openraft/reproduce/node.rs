@@ -1,8 +1,8 @@
 //! A node that has voted for node 1 in term 1, and has committed entry 0. Its store and its network have only what the programs need.
 use openraft::error::{Fatal, InstallSnapshotError, RPCError, RaftError};
-use openraft::{network::RPCOption, raft::*, storage::*};
 use openraft::{CommittedLeaderId, Config, Entry, LogId, RaftNetwork, RaftNetworkFactory, StoredMembership, Vote};
-use std::{cell::RefCell, future::pending, future::Future, io::Cursor, ops::RangeBounds, rc::Rc, time::Duration};
+use openraft::{network::RPCOption, raft::*, storage::*};
+use std::{cell::RefCell, future::Future, future::pending, io::Cursor, ops::RangeBounds, rc::Rc, time::Duration};
 
 openraft::declare_raft_types!(pub Types: R = (), Node = ());
 type Stored<T> = Result<T, openraft::StorageError<u64>>;
@@ -146,7 +146,7 @@ impl RaftNetwork<Types> for Network {
         if self.0 != 3 {
             return pending().await;
         }
-        self.1 .0.borrow_mut().sent.push(request);
+        self.1.0.borrow_mut().sent.push(request);
         Ok(AppendEntriesResponse::Success)
     }
     async fn install_snapshot(

@@ -2,7 +2,7 @@
 //! stores each entry that it applies and no snapshot that it builds.
 use crate::store::{Applied, Meta, Record, Result, Store};
 use crate::{Entry, Types};
-use openraft::{storage::RaftStateMachine, EntryPayload, RaftSnapshotBuilder, Snapshot, StoredMembership};
+use openraft::{EntryPayload, RaftSnapshotBuilder, Snapshot, StoredMembership, storage::RaftStateMachine};
 use raftsim::task;
 use std::io::Cursor;
 

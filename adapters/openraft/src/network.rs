@@ -1,12 +1,12 @@
 //! The library's three RPCs. It sets their timeouts itself.
 use crate::options::{Options, RpcError};
-use crate::{decode, encode, store::Store, Entry, Raft, Types, Vote};
+use crate::{Entry, Raft, Types, Vote, decode, encode, store::Store};
 use openraft::error::{Infallible, InstallSnapshotError, RPCError, RaftError, RemoteError};
 use openraft::error::{NetworkError, PayloadTooLarge, Unreachable};
 use openraft::network::{Backoff, RPCOption};
-use openraft::{raft::*, MessageSummary, RaftNetwork, RaftNetworkFactory};
-use raftsim::{task, Promise};
-use serde::{de::DeserializeOwned, Deserialize, Serialize};
+use openraft::{MessageSummary, RaftNetwork, RaftNetworkFactory, raft::*};
+use raftsim::{Promise, task};
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use std::{error::Error, io, time::Duration};
 
 type Reply<T, E = Infallible> = Result<T, RPCError<u32, (), RaftError<u32, E>>>;
@@ -109,11 +109,7 @@ fn promise(vote: Vote) -> Option<Promise> {
 /// false. Other releases need the flag, because a node that has only heard of the candidate also repeats the vote when it refuses.
 #[allow(deprecated)]
 fn is_granted(reply: &VoteResponse<u32>, asked: Vote) -> bool {
-    if cfg!(feature = "equal-vote-is-granted") {
-        reply.vote == asked
-    } else {
-        reply.vote_granted
-    }
+    if cfg!(feature = "equal-vote-is-granted") { reply.vote == asked } else { reply.vote_granted }
 }
 
 pub async fn serve(raft: &Raft, store: &Store, call: task::Call) {

@@ -1,9 +1,9 @@
 //! The library's `AsyncRuntime`, on the executor of the SDK. Tokio's channels need no runtime.
-use openraft::{async_runtime::TokioOneShotSender, AsyncRuntime, OptionalSend};
+use openraft::{AsyncRuntime, OptionalSend, async_runtime::TokioOneShotSender};
 use raftsim::task::{self, Elapsed, JoinHandle, Sleep, Timeout};
-use rand::{rngs::StdRng, SeedableRng};
+use rand::{SeedableRng, rngs::StdRng};
 use std::{convert::Infallible, future::Future, time::Duration};
-use tokio::sync::oneshot::{self, error::RecvError, Receiver};
+use tokio::sync::oneshot::{self, Receiver, error::RecvError};
 
 raftsim::instant!(pub Instant);
 

@@ -1,9 +1,9 @@
 //! The library's log storage. It shares one record log with the state machine of machine.rs, so their
 //! writes become durable in the order of the library's calls.
-use crate::{decode, encode, options::Options, Entry, LogId, Types, Vote};
+use crate::{Entry, LogId, Types, Vote, decode, encode, options::Options};
 use openraft::storage::{LogFlushed, RaftLogStorage};
 use openraft::{EntryPayload, LogState, RaftLogReader};
-use raftsim::{task, task::SharedLog, Host, NodeSet};
+use raftsim::{Host, NodeSet, task, task::SharedLog};
 use serde::{Deserialize, Serialize};
 use std::{cell::RefCell, collections::BTreeMap, future::Future, ops::RangeBounds, rc::Rc, time::Duration};
 

@@ -1,5 +1,5 @@
 //! The ways in which servers configure and drive the library.
-use raft::{Config, ReadOnlyOption, NO_LIMIT};
+use raft::{Config, NO_LIMIT, ReadOnlyOption};
 use raftsim::{Host, NodeOption};
 use std::time::Duration;
 

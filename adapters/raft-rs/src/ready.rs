@@ -1,9 +1,9 @@
 //! Carries out each `Ready`: it writes, sends and applies, in either of the two documented ways.
-use crate::options::{SnapshotReport, ELECTION_TICKS};
-use crate::{report, Server, APPLY_TIMER, READY_TIMER};
+use crate::options::{ELECTION_TICKS, SnapshotReport};
+use crate::{APPLY_TIMER, READY_TIMER, Server, report};
 use protobuf::Message as _;
-use raft::prelude::*;
 use raft::StateRole::Leader;
+use raft::prelude::*;
 use raftsim::{CommandHeader, NodeId, NodeSet, Outcome, Promise};
 use std::collections::VecDeque;
 use std::mem::{replace, take};

@@ -1,10 +1,10 @@
 //! Describes the library's state and messages to raftsim's checks and traces.
 use crate::store::Store;
 use protobuf::Message as _;
+use raft::StateRole;
 use raft::eraftpb::{ConfChangeType::*, MessageType::*};
 use raft::prelude::*;
-use raft::StateRole;
-use raftsim::{Host, Members, NodeId, NodeSet, Promise, Role, NODE_MAX};
+use raftsim::{Host, Members, NODE_MAX, NodeId, NodeSet, Promise, Role};
 
 /// The checks see the log from the newest snapshot on, which may still await its `Ready`.
 fn base(raft: &Raft<Store>) -> &SnapshotMetadata {

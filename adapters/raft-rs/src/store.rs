@@ -1,5 +1,5 @@
 //! The library's `Storage`: a log in memory, and a record log with one or more records for each `Ready`.
-use crate::{options::Options, report, FETCH_TIMER};
+use crate::{FETCH_TIMER, options::Options, report};
 use protobuf::Message as _;
 use raft::prelude::*;
 use raft::{GetEntriesContext, StorageError};

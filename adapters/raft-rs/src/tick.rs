@@ -1,8 +1,8 @@
 //! What a server does periodically: it ticks the library, and adjusts it while it runs.
 use crate::options::{ELECTION_TICKS, TICK};
-use crate::{report, Server, TICK_TIMER};
-use raft::prelude::*;
+use crate::{Server, TICK_TIMER, report};
 use raft::StateRole::Leader;
+use raft::prelude::*;
 use raftsim::NodeId;
 
 impl Server {

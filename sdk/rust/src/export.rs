@@ -4,8 +4,8 @@
 //! and the other pointers are valid during the call.
 use crate::host::c_text;
 use crate::node::{REQUIREMENT_BITS, REQUIREMENT_SHIFT};
-use crate::{ffi, panic, Config, Declaration, Entry, Extension, Host, Members, Node};
-use crate::{NodeOption, NODE_MAX};
+use crate::{Config, Declaration, Entry, Extension, Host, Members, Node, ffi, panic};
+use crate::{NODE_MAX, NodeOption};
 use std::ffi::CString;
 use std::os::raw::{c_char, c_void};
 use std::time::Duration;
@@ -15,7 +15,7 @@ use std::time::Duration;
 macro_rules! export {
     ($node:ty) => {
         const _: () = {
-            #[export_name = "raftsim_host"]
+            #[unsafe(export_name = "raftsim_host")]
             static RAFTSIM_HOST: $crate::Impl = $crate::implementation::<$node>();
         };
     };

@@ -1,5 +1,5 @@
 //! The structs of `raftsim/host.h`. `Entry` and `Members` have its layout, too.
-use crate::{Entry, Members, NodeSet, NODE_MAX};
+use crate::{Entry, Members, NODE_MAX, NodeSet};
 use std::os::raw::{c_char, c_int, c_void};
 
 pub const VERSION: u32 = 1;

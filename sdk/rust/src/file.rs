@@ -1,5 +1,5 @@
 //! The simulated files of a node or a store.
-use crate::host::{call, Host};
+use crate::host::{Host, call};
 use crate::machine;
 use std::cell::Cell;
 use std::ffi::{CString, OsStr};
@@ -202,7 +202,7 @@ impl Host {
     /// files may show bytes that no later sync makes durable, so recovery must write them again.
     pub fn all_syncs_succeeded(&self) -> bool {
         // SAFETY: the pointer is valid until `detach`.
-        self.raw().map_or(false, |raw| unsafe { (*raw).all_syncs_succeeded })
+        self.raw().is_some_and(|raw| unsafe { (*raw).all_syncs_succeeded })
     }
 
     /// Makes the names in a directory durable. It blocks like [`File::sync`].

@@ -1,5 +1,5 @@
 //! The calls of a node, except those on files.
-use crate::{ffi, Config, NodeId};
+use crate::{Config, NodeId, ffi};
 use std::cell::{Cell, RefCell};
 use std::ffi::CString;
 use std::fmt::{self, Display};

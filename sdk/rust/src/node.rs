@@ -1,5 +1,5 @@
 //! The trait of a node, and what a node declares and reports.
-use crate::{Host, Members, NodeId, NodeSet, NODE_MAX};
+use crate::{Host, Members, NODE_MAX, NodeId, NodeSet};
 use std::time::Duration;
 
 /// A Raft node. A panic in any method is a finding.

@@ -1,7 +1,7 @@
 //! Reports a panic to the host. The stack is gone when the panic is caught, so a hook records the
 //! location and the backtrace first. Nothing is reported if the node catches the panic itself.
-use crate::host::c_text;
 use crate::Host;
+use crate::host::c_text;
 use std::any::Any;
 use std::cell::Cell;
 use std::os::raw::{c_char, c_uint};
@@ -41,7 +41,7 @@ fn is_caught() -> bool {
 /// It is inlined so that only a library that calls it needs the threaded runtime.
 #[inline]
 pub fn install_reporting_hook() {
-    extern "C" {
+    unsafe extern "C" {
         fn threaded_panic(kind: *const c_char, message: *const c_char) -> !;
     }
     panic::set_hook(Box::new(|info| {
@@ -69,7 +69,7 @@ pub fn catch<T>(host: &Host, event: impl FnOnce() -> T) -> Option<T> {
 /// assertion of the C library, whose text raftsim puts into the finding.
 pub fn abort_on_panic<T>(call: impl FnOnce() -> T) -> T {
     type Text = *const c_char;
-    extern "C" {
+    unsafe extern "C" {
         fn __assert_fail(expression: Text, file: Text, line: c_uint, function: Text) -> !;
     }
     install_hook();
@@ -111,7 +111,6 @@ fn fixed_part(message: &str) -> String {
 }
 
 /// Returns the frames from the panic up to the event, each on a line after a line break.
-#[cfg(has_backtrace)]
 #[allow(unknown_lints, clippy::incompatible_msrv)]
 fn backtrace() -> String {
     let mut frames: Vec<String> = Vec::new();
@@ -129,9 +128,4 @@ fn backtrace() -> String {
         |frame: &&String| frame.contains("rust_begin_unwind") || frame.contains("::panicking::");
     let frames = frames[marker.map_or(0, |at| at + 1)..].iter().skip_while(is_runtime);
     frames.fold(String::new(), |text, frame| text + "\n" + frame)
-}
-
-#[cfg(not(has_backtrace))]
-fn backtrace() -> String {
-    "\n(a backtrace needs Rust 1.65 or later)".into()
 }

@@ -17,12 +17,12 @@
 mod calls;
 mod record_log;
 
-pub use calls::{call, Call, Reply};
+pub use calls::{Call, Reply, call};
 pub use record_log::RecordLog;
 
 use crate::export::{declare, read_config};
-use crate::{ffi, panic, Config, Declaration, Entry, Extension, Host, Members, NodeId};
-use crate::{NodeOption, Status, NODE_MAX};
+use crate::{Config, Declaration, Entry, Extension, Host, Members, NodeId, ffi, panic};
+use crate::{NODE_MAX, NodeOption, Status};
 use std::os::raw::c_void;
 use std::ptr;
 use std::sync::Mutex;
@@ -109,7 +109,7 @@ macro_rules! export_threaded {
     ($node:ty) => {
         $crate::export_threaded_library!();
         const _: () = {
-            #[export_name = "raftsim_host"]
+            #[unsafe(export_name = "raftsim_host")]
             static RAFTSIM_HOST: $crate::Impl = $crate::threads::implementation::<$node>();
         };
     };
@@ -123,10 +123,10 @@ macro_rules! export_threaded_library {
         const _: () = {
             #[repr(C)]
             struct Library(u32, unsafe extern "C" fn());
-            extern "C" {
+            unsafe extern "C" {
                 fn threaded_quiet_end();
             }
-            #[export_name = "raftsim_threaded"]
+            #[unsafe(export_name = "raftsim_threaded")]
             static RAFTSIM_THREADED: Library = Library(1, threaded_quiet_end);
         };
     };
@@ -162,7 +162,7 @@ fn attach_host() -> Host {
 
 /// Runs code in which the thread is not preempted between basic blocks.
 pub fn without_preemption<T>(code: impl FnOnce() -> T) -> T {
-    extern "C" {
+    unsafe extern "C" {
         fn threaded_preempt_blocks(is_allowed: bool) -> bool;
     }
     // SAFETY: this function has no requirements, and a panic in between ends the node.
@@ -174,7 +174,7 @@ pub fn without_preemption<T>(code: impl FnOnce() -> T) -> T {
 
 /// Runs code whose waits must be no preemption points, because it runs only in traced runs.
 pub fn quiet<T>(code: impl FnOnce() -> T) -> T {
-    extern "C" {
+    unsafe extern "C" {
         fn threaded_quiet_begin();
         fn threaded_quiet_end();
     }

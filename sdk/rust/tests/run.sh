@@ -29,10 +29,8 @@ mv out calls
 awk '/^(-- |status)/ { is_text = 0 } !is_text { print } /^PANIC lib.rs/ { is_text = 1 }' calls >out
 diff "$sdk/tests/calls/expected.txt" out || fail "the calls differ from expected.txt"
 matches calls '^index out of bounds: the len is 2 but the index is 3 \(src/lib\.rs:[0-9]+\)$'
-if ! grep -q 'a backtrace needs Rust 1.65' calls; then
-    matches calls '^node::out_of_bounds \(\./src/lib\.rs:[0-9]+:[0-9]+\)$'
-    lacks calls 'raftsim::panic'
-fi
+matches calls '^node::out_of_bounds \(\./src/lib\.rs:[0-9]+:[0-9]+\)$'
+lacks calls 'raftsim::panic'
 # shellcheck disable=SC2086 # CC may have several words.
 succeeds ${CC:-cc} -I"$root/include" "$sdk/tests/calls/constants.c" -o constants
 equal "$(grep '^capabilities ' calls)" "$(./constants)" "the constants and sizes"

@@ -57,7 +57,7 @@ fn check_channels() {
 }
 
 /// The order of the set depends on random keys, and enters the digest through the sleep.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn exercise(_name: *const c_char) {
     check_locks();
     check_channels();

@@ -16,7 +16,7 @@ fn lock_both(first: &Mutex<u32>, second: &Mutex<u32>) {
 }
 
 /// Returns false if both threads have claimed what only one may have.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn race() -> bool {
     let (a, b) = (Mutex::new(0), Mutex::new(0));
     let is_deadlock = env::var("CASE").unwrap() == "deadlock";

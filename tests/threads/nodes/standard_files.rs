@@ -40,7 +40,7 @@ fn run() -> Result<()> {
     Ok(())
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn exercise() {
     run().unwrap();
 }

@@ -2,12 +2,12 @@
 //!
 //! Their safety rests on that header: `memory` is the machine's own, and zeroed before its start,
 //! one call runs at a time, and the other pointers are valid during the call.
-use super::{ffi, Command, Machine, Random, Store, ThreadedStore};
+use super::{Command, Machine, Random, Store, ThreadedStore, ffi};
+use crate::Directory;
 use crate::export::bits;
 use crate::ffi::slice;
 use crate::host::c_text;
 use crate::panic::{self, abort_on_panic};
-use crate::Directory;
 use std::error::Error;
 use std::ffi::CString;
 use std::marker::PhantomData;
@@ -42,7 +42,7 @@ macro_rules! export_machine {
     };
     (@ $kind:ident $machine:ty) => {
         const _: () = {
-            #[export_name = "raftsim_machine"]
+            #[unsafe(export_name = "raftsim_machine")]
             static RAFTSIM_MACHINE: $crate::machine::Impl = $crate::machine::$kind::<$machine>();
         };
     };

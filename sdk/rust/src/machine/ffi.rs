@@ -81,9 +81,9 @@ pub struct Impl {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::machine::{Support, COMMAND_MAX, REPLY_MAX, SNAPSHOT_MAX};
     use crate::Open;
-    use std::mem::{size_of, MaybeUninit};
+    use crate::machine::{COMMAND_MAX, REPLY_MAX, SNAPSHOT_MAX, Support};
+    use std::mem::{MaybeUninit, size_of};
     use std::ptr::addr_of;
 
     macro_rules! offsets {

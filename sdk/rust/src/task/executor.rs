@@ -6,7 +6,7 @@
 use super::io::Waiters;
 use super::time::{Instant, Timers};
 use crate::host::split_mix;
-use crate::{ffi, Config, Host};
+use crate::{Config, Host, ffi};
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
 use std::future::Future;

@@ -2,7 +2,7 @@
 //!
 //! A packet is one byte for its kind, the number of its call as 64 little-endian bits, and the
 //! payload. The numbers start at random, so a reply to an earlier incarnation matches no call.
-use super::executor::{current, Executor, JoinHandle, Shared, Slot};
+use super::executor::{Executor, JoinHandle, Shared, Slot, current};
 use crate::{Host, NodeId, Promise, RecordLog};
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};

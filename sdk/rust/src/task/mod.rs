@@ -3,7 +3,7 @@
 //! A node owns one [`Executor`], declares [`Variation::Tasks`](crate::Variation::Tasks), and passes
 //! its events on. Each event polls tasks until all of them wait. The functions of this module act
 //! on the executor whose task is running, so they can implement a library's runtime trait. They
-//! panic anywhere else. From Rust 1.75, a node can implement `AsyncNode` instead, and the SDK passes
+//! panic anywhere else. A node can implement `AsyncNode` instead, and the SDK passes
 //! the events on.
 //!
 //! ```
@@ -40,14 +40,12 @@
 //! ```
 mod executor;
 mod io;
-#[cfg(has_async_traits)]
 mod node;
 #[cfg(test)]
 mod test_executor;
 mod time;
 
-pub use executor::{count, random, spawn, Executor, JoinHandle};
-pub use io::{call, sync, try_call, Call, Reply, SharedLog, TryReply};
-#[cfg(has_async_traits)]
+pub use executor::{Executor, JoinHandle, count, random, spawn};
+pub use io::{Call, Reply, SharedLog, TryReply, call, sync, try_call};
 pub use node::{Async, AsyncNode};
-pub use time::{now, sleep, sleep_until, timeout, timeout_at, Elapsed, Instant, Sleep, Timeout};
+pub use time::{Elapsed, Instant, Sleep, Timeout, now, sleep, sleep_until, timeout, timeout_at};

@@ -1,15 +1,15 @@
 //! A node whose events are `async` functions. Each request and each incoming call is one task.
 use super::{Call, Executor};
 use crate::{
-    Config, Declaration, Entry, Extension, Host, Members, Node, NodeId, NodeOption, Outcome, Role,
-    Status, NODE_MAX,
+    Config, Declaration, Entry, Extension, Host, Members, NODE_MAX, Node, NodeId, NodeOption,
+    Outcome, Role, Status,
 };
 use std::cell::Cell;
 use std::future::Future;
 use std::rc::Rc;
 
 /// A [`Node`] that is written with `async`. Export it as [`Async<Type>`](Async), and declare
-/// [`Variation::Tasks`](crate::Variation::Tasks). It needs Rust 1.75.
+/// [`Variation::Tasks`](crate::Variation::Tasks).
 ///
 /// The methods are those of [`Node`], and a request ends with the outcome that its method returns.
 ///

@@ -1,8 +1,8 @@
 //! Drives an executor on a host that records its timer, packets, replies and writes.
 use super::*;
-use crate::{ffi, Config, Host, NodeSet};
+use crate::{Config, Host, NodeSet, ffi};
 use std::cell::RefCell;
-use std::future::{pending, Future};
+use std::future::{Future, pending};
 use std::mem::MaybeUninit;
 use std::os::raw::{c_char, c_int};
 use std::pin::Pin;
@@ -11,7 +11,6 @@ use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
 use std::time::Duration;
 
-#[cfg(has_async_traits)]
 #[path = "test_node.rs"]
 mod test_node;
 
@@ -103,7 +102,6 @@ mod file {
 struct Node {
     tasks: Executor,
     host: Host,
-    #[cfg_attr(not(has_async_traits), allow(dead_code))]
     config: Config,
     _raw: Vec<MaybeUninit<ffi::Host>>, // Only the calls above are set.
 }

@@ -1,6 +1,6 @@
 //! Drives an `AsyncNode` on the host of `test_executor.rs`.
-use super::{ask, last_packet, ms, note, notes, Node as Bench};
-use crate::task::{call, sleep, sync, try_call, Async, AsyncNode, Call};
+use super::{Node as Bench, ask, last_packet, ms, note, notes};
+use crate::task::{Async, AsyncNode, Call, call, sleep, sync, try_call};
 use crate::{
     Config, Declaration, Extension, Host, Members, Node, NodeId, NodeOption, NodeSet, Outcome,
     Role, Status,

@@ -1,5 +1,5 @@
 //! Virtual time. All timers of an executor share one timer of the host.
-use super::executor::{current, Executor, Shared};
+use super::executor::{Executor, Shared, current};
 use crate::Host;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;

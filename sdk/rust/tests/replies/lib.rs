@@ -1,10 +1,10 @@
 //! n1 keeps the commands in a record log, and passes them on to each peer with calls. It awaits those
 //! to n3, and blocks for the others. The variable `BUG` selects a mistake.
-use raftsim::threads::{self, host, Call, RecordLog, Reply};
+use raftsim::threads::{self, Call, RecordLog, Reply, host};
 use raftsim::{Config, Declaration, Extension, NodeId, Outcome};
 use std::collections::BTreeSet;
 use std::future::Future;
-use std::sync::{mpsc, Arc, Mutex};
+use std::sync::{Arc, Mutex, mpsc};
 use std::task::{Context, Poll, Wake};
 use std::time::{Duration, Instant};
 use std::{env, io, thread};
