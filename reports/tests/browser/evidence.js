@@ -80,7 +80,7 @@ function templateWith({ root, work }, name, from, to) {
 
 /**
  * Each item of the evidence is in the list and in the diagram, with the same number.
- * @param {Harness} harness @param {Awaited<ReturnType<firstScreen>>} screen @param {string} name
+ * @param {Harness} harness @param {Awaited<ReturnType<typeof firstScreen>>} screen @param {string} name
  */
 async function checkEvidence({ check }, { page, rowOf, cited }, name) {
   const list = (await visibleText(page, '#evidence')).replace(/\s+/g, ' ');

@@ -9,8 +9,8 @@ code=0
 eslint --config $lint/eslint.config.js "$@" || code=1
 for file; do
     # Scripts that it names may be older than this check.
-    { tsc --noEmit --allowJs --checkJs --noImplicitAny --skipLibCheck --target es2022 --module esnext --moduleResolution bundler \
-        --typeRoots $lint/node_modules/@types --types node $lint/packages.d.ts "$file" || true; } |
+    { tsc --noEmit --allowJs --checkJs --strict false --noImplicitAny --skipLibCheck --target es2022 --module esnext \
+        --moduleResolution bundler --typeRoots $lint/node_modules/@types --types node $lint/packages.d.ts "$file" || true; } |
         awk -v file="$file(" '/^[^ ]/ { counts = /^error/ || index($0, file) == 1 } counts { print; wrong = 1 } END { exit wrong }' ||
         code=1
 done
