@@ -8,7 +8,13 @@ go_program() { GO111MODULE=on GOWORK=off GOFLAGS='' go run -trimpath -buildvcs=f
 # go commands use a Go that it supports. If there is none, it says what to do and returns 3.
 select_go() {
     if ! (cd "$1/sdk/go/raftsim" && go_program ./cmd/buildnode "$2"); then
-        echo "raftsim: cannot compile buildnode with $(cd / && go version); it needs Go 1.27, from https://go.dev/dl/" >&2
+        _found=$(cd / && go env GOVERSION)
+        case $_found in go1.1[0-9] | go1.1[0-9].* | go1.2[0-6]*)
+            echo "raftsim: cannot compile buildnode with $_found; it needs Go 1.27, from https://go.dev/dl/" >&2
+            return 3
+            ;;
+        esac
+        echo "raftsim: cannot compile buildnode with $_found" >&2
         return 1
     fi
     _toolchain=$(cd / && "$2" -toolchain) || return
