@@ -87,7 +87,7 @@ toolchains() {
 }
 
 # A toolchain that is new enough for the adapter is left alone.
-toolchains 1.25.0 1.87.0
+toolchains 1.27.0 1.100.0
 for group in adapter-hashicorp-raft adapter-raft-rs; do
     after 0 require $group
     prints "$work/bin/go" "$work/bin/cargo" GOROOT=/old
@@ -95,6 +95,7 @@ for group in adapter-hashicorp-raft adapter-raft-rs; do
 done
 
 # Tests that may skip do not cause a download.
+toolchains 1.25.0 1.87.0
 after 0 select_toolchains
 prints "$work/bin/go" "$work/bin/cargo"
 is_empty err
@@ -102,9 +103,9 @@ is_empty err
 # A failed download leaves nothing behind.
 : >offline
 after 2 require adapter-etcd-raft
-prints "the installation failed" "go: version 1.25.0 found, but 1.26 or later is required"
+prints "the installation failed" "go: version 1.25.0 found, but 1.27 or later is required"
 after 2 require adapter-openraft
-prints "the installation failed" "cargo: version 1.87.0 found, but 1.93 or later is required"
+prints "the installation failed" "cargo: version 1.87.0 found, but 1.100 or later is required"
 equal "$(ls cache/raftsim/toolchains)" "" "the installed toolchains"
 
 # One that is too old is replaced, without apt. The download happens once.
@@ -123,17 +124,27 @@ is_empty err
 after 0 select_toolchains
 prints "$work/cache/raftsim/toolchains/go-1." "$work/cache/raftsim/toolchains/rust-1."
 
-# JDK 25 stays off the PATH. The threaded mode's launcher, which also is its probe, finds it through a variable.
+# Beside a later JDK, 25 stays off the PATH. The threaded mode's launcher, which also is its probe, finds it through a variable.
 rm offline
 mkdir -p checkout/sdk/java/threads
 printf '#!/bin/sh\n[ -d "$RAFTSIM_JDK" ]\n' >checkout/sdk/java/threads/java.sh && chmod +x checkout/sdk/java/threads/java.sh
-mock python3 'mkdir -p toolchain/lib/jvm'
+mock python3 'mkdir -p toolchain/lib/jvm/bin; printf "#!/bin/sh\necho javac $2\n" >toolchain/lib/jvm/bin/javac; chmod +x toolchain/lib/jvm/bin/javac'
+mock javac 'echo javac 26.0.1'
+mock mvn 'echo Apache Maven 3.10.0'
+mock cmake 'echo cmake version 4.4.0'
+mock node 'echo v26.0.0'
 command_exits 0 env -C checkout -u RAFTSIM_JDK PATH="$work/bin" XDG_CACHE_HOME="$work/cache" /bin/sh -euc \
     '. tools/setup/dependencies.sh; require toolchains; echo "RAFTSIM_JDK=$RAFTSIM_JDK"; case $PATH in *jdk-25*) exit 1 ;; esac'
 prints "dev: installing jdk 25." "RAFTSIM_JDK=$work/cache/raftsim/toolchains/jdk-25."
 
+# It replaces an older JDK.
+mock javac 'echo javac 17.0.1'
+command_exits 0 env -C checkout PATH="$work/bin" XDG_CACHE_HOME="$work/cache" /bin/sh -euc \
+    '. tools/setup/dependencies.sh; require toolchains; javac --version; echo "JAVA_HOME=$JAVA_HOME"'
+prints "javac 25." "JAVA_HOME=$work/cache/raftsim/toolchains/jdk-25."
+
 # After an upgrade, the system's own is used again.
-toolchains 1.27.1 1.99.0
+toolchains 1.27.1 1.101.0
 for group in adapter-etcd-raft adapter-openraft; do
     after 0 require $group
     lacks out toolchains

@@ -54,6 +54,7 @@ all_rows() {
             case $need in
             go) row_for go "$group" "$(sed -n 's/^go \([0-9]*\.[0-9]*\).*/\1/p' "$adapter/go.mod")" && continue ;;
             cargo) row_for cargo "$group" "$(sed -n 's/^rust-version = "\(.*\)"/\1/p' "$adapter/Cargo.toml")" && continue ;;
+            javac) row_for javac "$group" 25 && continue ;;
             /usr/include/*) probe=header:${need#/usr/include/} ;;
             /*) probe=file:$need ;;
             *) probe=command:$need ;;
@@ -125,13 +126,20 @@ pinned() {
     fi
 }
 
-# find_missing GROUP... - sets `missing`, after it has replaced a Go, Rust or JDK that is missing or too old. Fails if nothing is missing.
-# The JDK is only for Java nodes with threads, and stays off the PATH so that the others are tested with the system's.
+# put_first GROUP... - puts the programs of `toolchain` first on the PATH, and updates `missing`.
+put_first() { export PATH="$toolchain/bin:$PATH" && missing=$(missing_rows "$@"); }
+
+# find_missing GROUP... - sets `missing`, after it has replaced each toolchain that is missing or too old. Fails if nothing is missing.
+# Java nodes with threads need exactly JDK 25. It stays off the PATH if the system's is later.
 find_missing() {
     missing=$(missing_rows "$@")
-    if pinned go 1.26.8 go 'go|gofmt'; then export PATH="$toolchain/bin:$PATH" && unset GOROOT && missing=$(missing_rows "$@"); fi
-    if pinned rust 1.95.0 pip3 'cargo|rustc|rustfmt|clippy'; then export PATH="$toolchain/bin:$PATH" && missing=$(missing_rows "$@"); fi
+    if pinned go 1.27.5 go 'go|gofmt'; then unset GOROOT && put_first "$@"; fi
+    if pinned rust 1.100.1 pip3 'cargo|rustc|rustfmt|clippy'; then put_first "$@"; fi
+    if pinned jdk 25.0.2 pip3 javac; then export JAVA_HOME="$toolchain/lib/jvm" && toolchain=$JAVA_HOME && put_first "$@"; fi
     if pinned jdk 25.0.2 pip3 JDK-25; then export RAFTSIM_JDK="$toolchain/lib/jvm" && missing=$(missing_rows "$@"); fi
+    if pinned maven 3.10.3 mvn Maven; then put_first "$@"; fi
+    if pinned cmake 4.4.4 pip3 CMake; then put_first "$@"; fi
+    if pinned node 26.10.0 pip3 'node|npm'; then put_first "$@"; fi
     [ -n "$missing" ]
 }
 

@@ -1,6 +1,6 @@
 #!/bin/sh
-# toolchain.sh go|rust|jdk VERSION DIRECTORY - installs a release of Go, Rust or OpenJDK as DIRECTORY, which is afterwards complete or absent.
-# tools/setup/dependencies.sh uses it, because the adapters need newer releases than Debian 12 and 13 have. It needs no root.
+# toolchain.sh go|rust|jdk|maven|cmake|node VERSION DIRECTORY - installs that release as DIRECTORY, which is afterwards complete or absent.
+# tools/setup/dependencies.sh uses it, because the SDKs and adapters need newer releases than Debian 12 and 13 have. It needs no root.
 set -eu
 name=$1 version=$2 directory=$3
 mkdir -p "$(dirname "$directory")"
@@ -22,7 +22,7 @@ install_go() {
 # install_conda PACKAGE PREFIX... - installs a package of conda-forge, with only those dependencies whose names have such a prefix.
 # Debian 12 has no conda client, and rattler is the conda project's installer as a Python library.
 install_conda() {
-    PIP_ROOT_USER_ACTION=ignore pip3 install --quiet --no-deps --only-binary :all: --target python py-rattler==0.30.0
+    PIP_ROOT_USER_ACTION=ignore pip3 install --quiet --no-deps --only-binary :all: --target python py-rattler==0.30.2
     PYTHONPATH=python python3 - "$version" "$@" <<'END'
 import asyncio, sys, rattler
 
@@ -41,6 +41,23 @@ install_rust() { install_conda rust; }
 
 # The JDK's other dependencies are for graphics and sound.
 install_jdk() { install_conda openjdk libzlib libgcc libstdcxx; }
+
+# The empty prefix selects all dependencies.
+install_node() { install_conda nodejs ''; }
+
+# Any Maven can download another, because each release is on Maven Central.
+install_maven() {
+    mvn --batch-mode --quiet --strict-checksums org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
+        "-Dartifact=org.apache.maven:apache-maven:$version:tar.gz:bin" -DoutputDirectory=.
+    mkdir toolchain
+    tar -xzf apache-maven-*.tar.gz -C toolchain --strip-components=1
+}
+
+# CMake's wheel is self-contained, whereas the package of conda-forge would put its own curl and other programs on the PATH.
+install_cmake() {
+    PIP_ROOT_USER_ACTION=ignore pip3 install --quiet --no-deps --only-binary :all: --target python "cmake==$version"
+    mv python/cmake/data toolchain
+}
 
 "install_$name"
 # Another ./dev may have finished first.
