@@ -217,10 +217,12 @@ quick_go_builds() { export GOFLAGS="${GOFLAGS:-} -trimpath -ldflags=-w"; }
 # in the directory that gcov is told to use.
 let_nodes_write() { export GCOV_PREFIX="$work"; }
 
-# without_shrinking - writes the program $work/without-shrinking, a raftsim for the variable RAFTSIM of a project's own test.
+# without_shrinking - writes the program $work/without-shrinking, a raftsim for the variable RAFTSIM of a project's own test. Its
+# campaigns do not search for the harm of an early warning either.
 without_shrinking() {
     # shellcheck disable=SC2016 # The script expands them.
-    printf '#!/bin/sh\n[ "$1" != run ] || set -- "$@" --no-shrink\nexec "%s" "$@"\n' "$raftsim" >"$work/without-shrinking"
+    printf '#!/bin/sh\n[ "$1" != run ] || set -- "$@" --no-shrink --check %s\nexec "%s" "$@"\n' "$(all_checks)" "$raftsim" \
+        >"$work/without-shrinking"
     chmod +x "$work/without-shrinking"
 }
 

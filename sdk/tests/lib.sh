@@ -114,7 +114,7 @@ keeps_finding() {
     apply_patch "$1"
     builds
     rm -rf "$work/found"
-    exits 1 run --node "$node" --out "$work/found"
+    exits 1 run --node "$node" --out "$work/found" --check "$(all_checks)"
     exits 0 keep "$work"/found/*.scn -o scenarios/kept.scn
     if RAFTSIM_SEEDS=1..1 sh -c "$runner" >out 2>err </dev/null; then fail "$runner: passes with the kept finding of $1.patch"; fi
     prints 'FAIL  scenarios/kept.scn'
@@ -138,16 +138,16 @@ checks_reports() {
     if is_full; then passes_seeds 40; else passes_seeds 5; fi
     expect 0 'has lost n3' replay --node "$node" "$root/sdk/tests/events.scn" --trace
     prints 4503599627370497
-    expect 1 'violation committed-durability' replay --node "$node" "$root/sdk/tests/lost-entries.scn"
+    expect 1 'violation committed-durability' replay --node "$node" "$root/sdk/tests/lost-entries.scn" --check all,committed-durability
     expect 0 'options 7 4294967295' replay --node "$node" "$root/sdk/tests/options.scn" --trace
     VARIANT=option
     expect 1 'the option other is not declared' replay --node "$node" "$root/sdk/tests/options.scn"
     VARIANT=recovering
     expect 0 '1 passed' replay --node "$node" "$root/sdk/tests/lost-entries.scn"
     VARIANT=next
-    expect 1 next-above-match/next-too-low run --node "$node" --seeds 1..500 -j 1 --no-shrink
+    expect 1 next-above-match/next-too-low run --node "$node" --seeds 1..500 -j 1 --no-shrink --check all,next-above-match
     VARIANT=timer
-    expect 1 contact/election-timer-not-reset run --node "$node" --seeds 1..500 -j 1 --no-shrink
+    expect 1 contact/election-timer-not-reset run --node "$node" --seeds 1..500 -j 1 --no-shrink --check all,contact
     cat "$work/correct" >"$source"
 }
 
