@@ -24,7 +24,7 @@ expect 0 '1 passed' replay "$here/findings/torn-record.scn" --node "$checkout" -
 # Tan no longer syncs a new term or vote. The scenarios are left out, because the first edit has fixed one.
 edit internal/tan/db.go 's/ || stateSyncChange(u.State, st)//'
 sed 's/| findings[^ ]* */| /' "$here/known.txt" >known.txt
-expect 1 promise-durable/ run --node "$checkout" --known known.txt --seeds 1..200 --no-shrink
+expect 1 promise-durable/ run --node "$checkout" --known known.txt --seeds 1..200 --no-shrink --check all,promise-durable
 
 code=0
 (cd "$here" && go build -o "$work/reproduce" ./reproduce) && ./reproduce >out || code=$?

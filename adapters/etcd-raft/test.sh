@@ -62,7 +62,8 @@ reproduces "$("$here/../scripts/build.sh" etcd-raft --path "my checkout")" "$her
 cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" early-reads && chmod -R u+w early-reads
 sed -i '/case pb.MsgReadIndex:/,/^\tcase /s/!r.committedEntryInCurrentTerm()/false/' early-reads/raft.go
 checkout=$("$here/../scripts/build.sh" etcd-raft --path early-reads)
-expect 1 "--known file: linearizable-reads/old-read-index" run --node "$checkout" --known "$here/known.txt" --seeds 1..1000 --no-shrink --keep-going
+expect 1 "--known file: linearizable-reads/old-read-index" run --node "$checkout" --known "$here/known.txt" --seeds 1..1000 --no-shrink --keep-going \
+    --check all,linearizable-reads
 
 # A heartbeat reply does not resume a probe.
 cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" paused-probe && chmod -R u+w paused-probe

@@ -49,7 +49,8 @@ lowest() { cut -d ' ' -f "$1" | sort -n | head -n 1; }
 "$raftsim" check-node "$production" --known "$known"
 campaign_passes 1..300 "$production" "$known"
 sed -e '/^monotonic\//d' -e 's/| findings[^ ]* */| /' "$known" >others.txt # The paths of scenarios are relative to the file.
-expect 1 '--known file: monotonic/term-decreased' run --node "$production" --known others.txt --seeds 1..1000 --no-shrink
+expect 1 '--known file: monotonic/term-decreased' run --node "$production" --known others.txt --seeds 1..1000 --no-shrink \
+    --check all,monotonic
 patch_adapter unsynced-bolt "copy/adapters/$name"
 "copy/adapters/$name/build.sh" unsynced.so --version production
 expect 1 'violation promise-durable' run --node ./unsynced.so --seeds 1..100 --profile calm --check all,promise-durable --no-shrink
@@ -95,7 +96,8 @@ inject() {
 # finds CODE SIGNATURE FILE EDIT - the campaign reports that bug.
 finds() {
     inject "$3" "$4"
-    expect "$1" "--known file: $2" run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink
+    expect "$1" "--known file: $2" run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink \
+        --check all,leader-completeness,read-quorum
 }
 finds 1 leader-completeness/vote-for-stale-log raft.go '/^func (r \*Raft) requestVote(/,/^}/s/lastIdx > req.LastLogIndex/false \&\& &/'
 finds 1 panic/ raft.go 's/n != req.Size/false/' # This needs a snapshot stream that ends early.

@@ -28,7 +28,8 @@ finds() {
     grep -vF "| $1" "$here/known.txt" | sed 's,findings/[a-z-]*\.scn,,' >others.txt
     signature=$2
     shift 2
-    expect 1 "$signature" run --node "$node" --known others.txt --seeds 1..3000 --no-shrink --max-undecided 3 "$@"
+    expect 1 "$signature" run --node "$node" --known others.txt --seeds 1..3000 --no-shrink --max-undecided 3 \
+        --check all,log-retention,match-truth,commit-quorum "$@"
 }
 finds 'A repeated batch deletes committed entries' 'explain log-retention/committed-entry-deleted@at-truncation' --set batch-max=1
 # This bug needs a leader that is elected again, although its successor refuses to transfer leadership to it.
@@ -41,5 +42,5 @@ cp -R "$node.d/pysyncobj" changed
 sed -i '/if self.__raftMatchIndex\[node\] >= commitIdx:/,/break/s/count <= /count + 1 <= /' changed/pysyncobj/syncobj.py
 ! cmp -s changed/pysyncobj/syncobj.py "$node.d/pysyncobj/syncobj.py" || fail "the edit no longer applies to syncobj.py"
 "$here/build.sh" minority --path changed
-expect 1 "needs 'voters>=5'" run --node ./minority --known "$here/known.txt" --seeds 1..500 --no-shrink
+expect 1 "needs 'voters>=5'" run --node ./minority --known "$here/known.txt" --seeds 1..500 --no-shrink --check all,commit-quorum
 older_findings_reproduce

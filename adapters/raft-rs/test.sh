@@ -33,4 +33,5 @@ expect 0 '1 passed' replay "$here/findings/next-at-match.scn" --node "$fixed" --
 # Pending reads that survive a change of term show by their read index.
 sed -i '/self.read_only = ReadOnly::new(self.read_only.option);/d' 'a checkout/src/raft.rs'
 wrong=$("$raftsim" adapters build raft-rs --path 'a checkout')
-expect 1 "--known file: linearizable-reads/old-read-index" run --node "$wrong" --known "$here/known.txt" --seeds 1..2000 --no-shrink
+expect 1 "--known file: linearizable-reads/old-read-index" run --node "$wrong" --known "$here/known.txt" --seeds 1..2000 --no-shrink \
+    --check all,linearizable-reads

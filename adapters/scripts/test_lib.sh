@@ -67,6 +67,7 @@ patch_adapter() {
 }
 
 # injected_bug_is_found SEEDS PATCH SIGNATURE [CHECKS] - with that patch, the campaign of campaign_passes fails with the signature.
+# By default it names the signature's check, so that an early warning fails without a search for its harm.
 injected_bug_is_found() {
     rm -rf injected && mkdir -p injected/adapters
     cp -R "$here/../scripts" injected/adapters
@@ -76,7 +77,7 @@ injected_bug_is_found() {
     _other=$(cd injected && adapters/scripts/build.sh "$name")
     # The bug may also change what the scenarios of the entries show, which would make them stale. The conditions stay.
     sed -E 's/^([^|]*\|[^|]*\|)[^|]*/\1 /' "$here/known.txt" >injected/known.txt
-    expect 1 "$3" run --node "injected/$_other" --known injected/known.txt --seeds "$1" --no-shrink ${4:+--check "$4"}
+    expect 1 "$3" run --node "injected/$_other" --known injected/known.txt --seeds "$1" --no-shrink --check "${4:-all,${3%%/*}}"
 }
 
 # reproduces_alone COUNT - reproduce/Reproduce.java shows that many bugs with only the library, each in a line "NAME: TEXT".
