@@ -30,7 +30,7 @@ grep -o 'draws \[.*' out >>draws
 equal "$(wc -l <draws) $(sort -u draws | wc -l)" '4 2' "the number of draws, and of different ones"
 
 # The note about a status that is half done names a way out that Java has.
-command_exits 1 env UNLOCKED=1 "$raftsim" replay --node ./node.sh calls.scn
+command_exits 1 env UNLOCKED=1 "$raftsim" replay --node ./node.sh calls.scn --check all,monotonic
 tr -s ' \n' ' ' <out >joined
 has joined 'or return a null status'
 
