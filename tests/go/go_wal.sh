@@ -16,7 +16,7 @@ set -- run --node ./libnode.so --no-shrink
 export SEGMENT_SIZE=1048576 # No run fills a segment.
 exits 0 "$@" --seeds 1..30 --check-determinism
 exits 0 "$@" --seeds 31..60 --set strict-names=on
-command_exits 1 env NO_SYNC=1 "$raftsim" "$@" --seeds 1..300
+command_exits 1 env NO_SYNC=1 "$raftsim" "$@" --seeds 1..300 --check all,promise-durable
 prints promise-durable
 
 # Version 0.4.0 has a bug: after a crash between the seal of a segment and its rotation, Open takes the sealed segment as the tail.

@@ -19,7 +19,7 @@ matches out '^ok +remembers its vote'
 
 apply_patch java_racing_proposals
 command_exits 0 mvn --batch-mode --quiet compile
-exits 1 run --node ./node.sh --seeds 1..500 --out found
+exits 1 run --node ./node.sh --seeds 1..500 --out found --check "$(all_checks)"
 matches found/*.scn 'delays a task in Raft\.propose \(Raft\.java:[0-9]+\)'
 still_fails --node ./node.sh found/*.scn
 

@@ -28,7 +28,7 @@ finds() {
     apply_patch "$1"
     command_exits 0 make CXXFLAGS=-O1
     rm -rf raftsim-out
-    expect_json 1 "finding.signature | test(\"^($checks)\")" run --node ./libnode.so --seeds 1..5000
+    expect_json 1 "finding.signature | test(\"^($checks)\")" run --node ./libnode.so --seeds 1..5000 --check "$(all_checks)"
     scenario=$(echo raftsim-out/*.scn)
     length=$(grep -cvE '^(#|$|title |reference |kept |node |cluster |mode |set |seed |checks )' "$scenario")
     [ "$length" -le 40 ] || fail "$checks: the scenario has $length statements"

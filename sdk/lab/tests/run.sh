@@ -15,7 +15,7 @@ solution() { succeeds "$sdk/tests/assemble.sh" "$@"; }
 finds() {
     rm -rf buggy raftsim-out
     solution buggy "$2" "$3"
-    expect 1 " explain $1" lab buggy/src -j 1 --seeds 1..1000 --recheck
+    expect 1 " explain $1" lab buggy/src -j 1 --seeds 1..1000 --recheck --check "all,${1%%/*}"
     prints "(edition $2)" "n1 is peer 0"
     cp out report
     sed '1,/^  shrunk scenario:/d; /^  [^ ]/,$d' report >printed.scn
@@ -183,10 +183,10 @@ fails() {
     _expected=$1
     shift
     rm -rf part && solution part "$@"
-    expect 1 "$_expected" lab part -j 1 --seeds 1..1000 --no-shrink
+    expect 1 "$_expected" lab part -j 1 --seeds 1..1000 --no-shrink --check "$(all_checks)"
 }
 rm -rf part && solution part 2022 event-loop refused-snapshots half-quorum
-expect 1 "without a quorum: of 4 voters" lab part -j 1 --nodes 4 --seeds 1..1000 --no-shrink
+expect 1 "without a quorum: of 4 voters" lab part -j 1 --nodes 4 --seeds 1..1000 --no-shrink --check "$(all_checks)"
 fails vote-once/vote-changed 2025 early-own-vote reuses-term
 # Without a field for the vote, the RPCs show these bugs.
 fails "it answers a request from before this election" 2025 hidden-own-vote stale-vote
@@ -219,9 +219,9 @@ prints "not checked: snapshots (part D)"
 exits 0 run --node build/lab/part.so --nodes 3..5 --profile load --seeds 1..8 --no-shrink
 solution part 2023 no-snapshots no-persistence
 passes "parts A and B, without crashes or snapshots, because the solution saves no state"
-expect 1 promise-durable lab part -j 1 --part C --no-shrink
+expect 1 promise-durable lab part -j 1 --part C --no-shrink --check all,promise-durable
 solution part 2023 no-snapshots no-persistence sleep-in-make load-in-goroutine
-expect 1 promise-durable lab part -j 1 --part C --no-shrink
+expect 1 promise-durable lab part -j 1 --part C --no-shrink --check all,promise-durable
 solution part 2023 no-snapshots no-persistence no-commands
 passes "part A, without commands, crashes or snapshots, because Start returns no index"
 passes "reading the votes from the RPCs" --field vote=none

@@ -80,4 +80,4 @@ export BUG=
 exits 0 run --node ./aio_raft.py --seeds "1..$(is_full && echo 15 || echo 3)" -j 1 --no-shrink --check-determinism
 if is_full; then exits 0 check-node ./aio_raft.py; fi
 BUG=sync
-expect 1 violation run --node ./aio_raft.py --seeds 1..200 -j 1 --no-shrink
+expect 1 violation run --node ./aio_raft.py --seeds 1..200 -j 1 --no-shrink --check "$(all_checks)"
