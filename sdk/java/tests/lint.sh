@@ -15,7 +15,9 @@ exports='--add-exports java.base/jdk.internal.raftsim=ALL-UNNAMED --add-exports 
     succeeds $javac --patch-module java.base=threads/base -d base threads/base/*/*/*.java threads/base/*/*/*/*.java
     succeeds $javac --patch-module java.base=base $exports -cp classes -d launcher threads/launcher/*/*.java
 }
-succeeds javac --release 25 -Xlint:all -Werror -cp classes -d sample threads/template/src/main/java/*/*.java tests/threads/*.java
+# The tests call System.loadLibrary to see it refused.
+succeeds javac --release 25 -Xlint:all,-restricted -Werror -cp classes -d sample threads/template/src/main/java/*/*.java \
+    tests/threads/*.java
 for adapter in microraft kraft ratis sofajraft; do
     mkdir "tests/$adapter"
     cp -R "$root/adapters/$adapter/src" "$root/adapters/$adapter/reproduce" "tests/$adapter"

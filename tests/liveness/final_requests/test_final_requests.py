@@ -70,7 +70,8 @@ def test_a_scenario_needs_the_setting(sim: Simulator, monkeypatch: pytest.Monkey
     monkeypatch.setenv("UNWILLING", "refuse read")
     scenario = sim.shrink(node, "progress/not-converged/clients@requests-refused", 5)
     assert "client 0 has had no read served" in sim.run(f"replay {scenario} --expect pass", 3).text
-    lines = [line for line in scenario.read_text().splitlines(True) if not line.startswith(("set final-requests on", "kept ", "expect no violation"))]
+    lines = [line for line in scenario.read_text().splitlines(True)
+             if not line.startswith(("set final-requests on", "kept ", "expect no violation"))]
     scenario.write_text("".join(lines))
     sim.run(f"replay {scenario}")
 

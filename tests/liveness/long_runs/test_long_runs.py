@@ -19,7 +19,8 @@ def scenarios(sim, node, profile, status, mean):
 
 
 def is_short_load(scenario):
-    return re.search(r"(?m)^load n[1-5] \d{3,4}\b", scenario) and sum(not line.startswith(("#", "kept ")) for line in scenario.splitlines()) <= 30
+    length = sum(not line.startswith(("#", "kept ")) for line in scenario.splitlines())
+    return re.search(r"(?m)^load n[1-5] \d{3,4}\b", scenario) and length <= 30
 
 
 def steps(sim, options):

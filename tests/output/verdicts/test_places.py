@@ -42,7 +42,8 @@ PLACES = [
     Place("seed_campaign.c:trace_seed", "run --node ./once.so --seed 1 --nodes 3 --steps 100 --trace", "--trace failed", 4, ONCE),
     Place("seed_campaign.c:export_seed", "run --node ./once.so --seed 1 --nodes 3 --steps 100 --export out.scn", "--export failed", 4,
           "touch once again"),  # A child first tries whether the recording would crash.
-    Place("server_trial.c:server_trial_run", "run --node sample/sample.server --nodes 5 --seeds 1..2 --steps 1 --no-shrink -j 1", "--seed 0",
+    Place("server_trial.c:server_trial_run", "run --node sample/sample.server --nodes 5 --seeds 1..2 --steps 1 --no-shrink -j 1",
+          "--seed 0",
           setup="raftsim new-node server sample && sed -i 's/\\[-self.majority\\]/[-1]/' sample/server.py"),
     Place("known_policy.c:check_entry", f"run --node ./of_seven.so {FEW} --known known.txt", PANIC, setup=SEVEN_IS_KNOWN),
     Place("recheck.c:replay", f"run --node ./always.so {FEW} --recheck", "still fails",
@@ -97,8 +98,9 @@ SEARCHES = {
 }
 
 RUNNERS = """
-    simulator_new supervisor_simulator_new run_execute run_resume scenario_play scenario_play_begin supervisor_start worker_pool_run confine_call
-    job_run job_run_shared job_run_in_child campaign_run paired_campaign_run scenario_batch_run activity_of_job activity_of_series node_tests_run
+    simulator_new supervisor_simulator_new run_execute run_resume scenario_play scenario_play_begin supervisor_start worker_pool_run
+    confine_call job_run job_run_shared job_run_in_child campaign_run paired_campaign_run scenario_batch_run activity_of_job
+    activity_of_series node_tests_run
     benchmarks_run benchmark_pairs_run proposal_find machine_test_run explore_run initial_state_reach fuzzer_start near_export detect_run
     step_measure stored_finding_replay fuzz_finding_replay node_dump_run run_file_export shrink_driver_run shrink_and_save
 """.split()

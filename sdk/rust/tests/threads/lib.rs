@@ -65,7 +65,7 @@ impl threads::Node for Solo {
         let (mut bytes, mut log) = (Vec::new(), Vec::new());
         file.sync_all().unwrap(); // What survived a crash of the process may be unsynced.
         file.read_to_end(&mut bytes).unwrap();
-        let whole = bytes.chunks_exact(COMMAND_SIZE).take_while(|c| id_of(c) != 0);
+        let whole = bytes.as_chunks::<COMMAND_SIZE>().0.iter().take_while(|c| id_of(*c) != 0);
         whole.for_each(|command| Self::apply(&mut log, command));
         file.set_len((log.len() * COMMAND_SIZE) as u64).unwrap();
         file.sync_all().unwrap();
