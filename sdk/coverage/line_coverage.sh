@@ -58,23 +58,33 @@ llvm_tools() {
     seq -f 'llvm-profdata-%g' 40 -1 14
 }
 
-# find_llvm_tools - sets $profdata and $cov to tools that can read the counters of a trivial program. That takes a second, whereas the build
-# and the campaign can take minutes.
+# merge_directly FILE..., merge_converted FILE... - each merges raw profiles into $work/profdata.
+# shellcheck disable=SC2317 # They are called through a variable.
+merge_directly() { "$profdata" merge -o "$work/profdata" "$@"; }
+# shellcheck disable=SC2317
+merge_converted() {
+    _copies=$(mktemp -d -p "$work") && python3 "$here/older_profile.py" "$_copies" "$@" && merge_directly "$_copies"/*
+}
+
+# find_llvm_tools - sets $profdata, $cov and $merge to tools that can read the counters of a trivial program. That takes a second, whereas
+# the build and the campaign can take minutes.
 find_llvm_tools() {
     echo 'fn main() {}' | rustc -Cinstrument-coverage -o "$work/probe" - || stop 5 "rustc cannot build a program with line counters"
     LLVM_PROFILE_FILE=$work/probe.profraw "$work/probe"
     llvm_tools >"$work/tools"
-    while IFS= read -r profdata; do
-        cov=${profdata%llvm-profdata*}llvm-cov${profdata##*llvm-profdata}
-        "$profdata" merge -o "$work/profdata" "$work/probe.profraw" 2>/dev/null || continue
-        if "$cov" export -format=lcov -instr-profile "$work/profdata" "$work/probe" >/dev/null 2>&1; then return; fi
-    done <"$work/tools"
+    for merge in merge_directly merge_converted; do
+        while IFS= read -r profdata; do
+            cov=${profdata%llvm-profdata*}llvm-cov${profdata##*llvm-profdata}
+            { command -v "$profdata" && $merge "$work/probe.profraw"; } >/dev/null 2>&1 || continue
+            if "$cov" export -format=lcov -instr-profile "$work/profdata" "$work/probe" >/dev/null 2>&1; then return; fi
+        done <"$work/tools"
+    done
     stop 2 "no llvm-profdata and llvm-cov can read the counters; run 'rustup component add llvm-tools', or install those of \
 $(rustc -vV | sed -n 's/^LLVM version: \([0-9]*\).*/LLVM \1/p')"
 }
 
 rust_ranges() {
-    "$profdata" merge -o "$work/profdata" "$work"/counters/*.profraw || stop 5 "$profdata cannot read the counters"
+    $merge "$work"/counters/*.profraw || stop 5 "$profdata cannot read the counters"
     "$cov" export -format=lcov -instr-profile "$work/profdata" "$node" >"$report/lcov.info" || stop 5 "$cov cannot read the counters"
     awk -F '[:,]' -v OFS='\t' '/^SF:/ { file = substr($0, 4) } /^DA:/ { print file, $2, $2, $3 }' "$report/lcov.info"
 }

@@ -50,9 +50,9 @@ go mod edit -require example.com/library@v0.0.0 -replace example.com/library=../
 apply_patch go_calls_library --output=checked.go
 rm node.go
 # shellcheck disable=SC2317 # workers_add_up calls it.
-go_starts() { sed -n 's/.*library.go:3\..* //p' "$report/profile.txt"; }
+go_starts() { sed -n 's/.*library.go:4\..* //p' "$report/profile.txt"; }
 workers_add_up go_starts
-matches out '^ +3 +1 +66.7 %  example.com/library/library.go$'
+matches out '^ +2 +1 +50.0 %  example.com/library/library.go$'
 matches out ' %  node/checked.go$'
 lacks out ' raftsim/'
 equal "$(grep '^example.com/.*:' $report/unreached.txt | tr -d '\t')" 'example.com/library/library.go:6:panic("never")' "the library's lines"

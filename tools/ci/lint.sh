@@ -97,7 +97,7 @@ lint_shell() {
 
 # PEP 8 asks for the space in a slice that E203 rejects. Tests need no types.
 lint_python() {
-    typed=$(sources '*.py' tools sdk/server $outside) tests=$(sources '*.py' tests)
+    typed=$(sources '*.py' tools sdk/coverage sdk/server $outside) tests=$(sources '*.py' tests)
     inputs $typed $tests | "$cached" flake8 --max-line-length 140 --extend-ignore E203 $typed $tests &&
         inputs $typed sdk/python | MYPYPATH=sdk/python:sdk/server/python:sdk/server/decoders MYPY_CACHE_DIR=$work/mypy "$cached" mypy --strict $typed
 }
