@@ -24,8 +24,7 @@ matches out '^\| stale-vote \| [0-9.]+ s, 1 of 1 \| over [0-9]+ s, 0 of 1 \|$'
 mkdir -p earlier/build
 ln -s "$raftsim" earlier/build/raftsim
 ln -s "$root/raft" "$root/sdk" "$root/include" earlier
-# shellcheck disable=SC2016 # The script expands its own arguments.
-printf '%s\n' '#!/bin/sh' '[ "$1" != run ] || set -- "$@" --check client-order' "exec '$raftsim'"' "$@"' >blind
+printf '%s\n' '#!/bin/sh' '[ "$*" != "list checks" ] || exec echo client-order' "exec '$raftsim'"' "$@"' >blind
 chmod +x blind
 command_exits 3 "$@" --earlier earlier --trials 1 --seconds 2 --raftsim ./blind hosted:P01
 matches out '^rarer: hosted:P01, from [0-9.]+ \([0-9]+\) to 0.0 \(0\)$'

@@ -93,6 +93,11 @@ def seed_ranges(trials: int) -> Iterator[str]:
         yield f"{first}..{first + SEEDS_PER_TRIAL - 1}"
 
 
+def all_checks(program: str | Path) -> list[str]:
+    """Returns options that name every check, so that no time goes into the search for the harm of an early warning."""
+    return ["--check", ",".join(re.findall(r"(?m)^\S+", call([str(program), "list", "checks"], Path.cwd())))]
+
+
 # ---- the campaign and the fuzzer ----
 
 
@@ -125,15 +130,15 @@ def cell(trials: list[tuple[bool, float]]) -> str:
 def compare(bug: Path, arguments: argparse.Namespace) -> str:
     signature = header(bug, "signature")
     with tempfile.TemporaryDirectory() as directory:
-        known = []
+        options = all_checks(arguments.raftsim)
         if bug.suffix == ".sed":
             etcd = patch_etcd(bug, Path(directory))
             plain, counted = build_library(etcd, Path(directory)), build_library([*etcd, "--fuzz"], Path(directory))
-            known = ["--known", str(ADAPTERS / "etcd-raft/known.txt")]
+            options += ["--known", str(ADAPTERS / "etcd-raft/known.txt")]
         else:
             plain = build(bug, Path(directory, "plain"), arguments.compiler, ["-O2"])
             counted = build(bug, Path(directory, "counted"), arguments.compiler, ["-O2", COUNTERS])
-        run, fuzz = [arguments.raftsim, "run", "--node", str(plain), *known], [arguments.fuzzer, "fuzz", "--node", str(counted), *known]
+        run, fuzz = [arguments.raftsim, "run", "--node", str(plain), *options], [arguments.fuzzer, "fuzz", "--node", str(counted), *options]
         campaigns, fuzzers = [], []
         for seeds in seed_ranges(arguments.trials):
             campaigns.append(trial([*run, "--seeds", seeds], signature, arguments.seconds))
@@ -148,7 +153,8 @@ class Campaign:
     """The trials of one commit on one node."""
 
     def __init__(self, program: str | Path, node: str) -> None:
-        self.command = [str(program), "run", "--node", node, "--keep-going", "--no-shrink", "-j", "1", "--format", "json"]
+        self.command = [str(program), "run", "--node", node, "--keep-going", "--no-shrink", "-j", "1", "--format", "json",
+                        *all_checks(program)]
         self.signatures: list[Counter[str]] = []
         self.seconds: list[float] = []
 
