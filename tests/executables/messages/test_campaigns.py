@@ -12,7 +12,7 @@ NODE = "--node sample/sample.server"
 def test_a_finding_is_shrunk_kept_and_known(sim, template):
     correct = (sim.work / "sample/server.py").read_text()
     template("server.py", "self.log[first:] = entries\n            self.save()", "self.log[first:] = entries")
-    campaign = f"run {NODE} --nodes 3 --seed 1 --profile calm --steps 60"
+    campaign = f"run {NODE} --nodes 3 --seed 1 --profile calm --steps 60 --check all,promise-durable"
     finding = sim.json(campaign, 1).finding
     assert finding["signature"] == "promise-durable/acceptance-before-sync"
     scenario = shlex.quote(finding["scenario"])

@@ -67,12 +67,12 @@ def test_a_run_may_end_before_its_first_commit_is_announced(sim, template):
 def test_a_wrong_message_in_the_trial_run_points_to_the_decoder(sim, template):
     template("server.py", "os.fsync(file)", "pass")
     template("server.py", "os.fsync(directory)", "pass")
-    assert "(seed 0), so check the decoder, and then the server" in " ".join(sim.run(CAMPAIGN + " --no-shrink", 1).text.split())
+    assert "(seed 0), so check the decoder, and then the server" in " ".join(sim.run(CAMPAIGN + " --no-shrink --check all,promise-durable", 1).text.split())
 
 
 def test_a_finding_says_if_the_decoder_has_missed_a_kind_of_message(sim, template):
     template("decoder.py", 'kind == "appended"', 'kind == "accepted"')
-    assert "the decoder has found no acceptance of an append in the whole run" in sim.run(f"replay failover.scn {NODE}", 1).out
+    assert "the decoder has found no acceptance of an append in the whole run" in sim.run(f"replay failover.scn {NODE}", 3).out
 
 
 @pytest.mark.parametrize("value, text", [("raft", "expected etcd, hashicorp-raft or a file NAME.py"), ("", "expected etcd"),

@@ -42,5 +42,5 @@ def test_a_safe_design_passes(sim, template, scenario, old, new):
 def test_a_node_that_obeys_a_deposed_leader_is_found(sim, template):
     template("server.py", "if term == self.term:", 'if term == self.term or kind == "append" and not self.leader:')
     finding = sim.search(f"{NODE} --nodes 3", "leader-completeness/* or log-retention/*", 5)
-    out = sim.run(f"run {NODE} --nodes 3 --seed {finding['seed']} --no-shrink", 1).out
+    out = sim.run(f"run {NODE} --nodes 3 --seed {finding['seed']} --no-shrink --check all,leader-completeness,log-retention", 1).out
     assert "does not store its term and vote" not in " ".join(out.split())

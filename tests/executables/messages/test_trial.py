@@ -4,7 +4,7 @@ import shlex
 
 import pytest
 
-OPTIONS = "--node sample/sample.server --nodes 1..5 --profile calm --steps 5 -j 1"
+OPTIONS = "--node sample/sample.server --nodes 1..5 --profile calm --steps 5 -j 1 --check all,commit-quorum"
 CHECK = "commit-quorum"
 
 

@@ -2,6 +2,8 @@
 
 import pytest
 
+from support.simulator import with_named_checks
+
 NODE = "--node sample/sample.server"
 VOTE_TEST = 'self.vote in ("", peer) and (last_term, length) >= (self.log[-1][0], len(self.log))'
 READ_STATE = "self.term, self.vote, self.log = json.load(file)"
@@ -70,7 +72,7 @@ WRONG_SERVERS = [
 def replay(sim, template, scenario, edits, options="", status=1):
     for edit in MORE_MESSAGES + [("server.py", *edit) for edit in edits]:
         template(*edit)
-    return sim.run(f"replay {scenario}.scn {NODE} {options}", status).out
+    return sim.run(f"replay {scenario}.scn {NODE} {with_named_checks(options)}", status).out
 
 
 @pytest.mark.parametrize("scenario", ["alone", "failover", "killed", "one_copy", "rivals", "stale_request"])
@@ -100,7 +102,7 @@ def test_a_declaration_turns_its_rules_off(sim, template, line, edit):
     sim.shell("sed -i '/^partition/,$d' failover.scn && printf 'put n1 k2 v2\\nput n1 k3 v3\\nrun 50ms\\n' >>failover.scn")
     sim.run(f"replay failover.scn {NODE}")
     template("sample.server", f"{line}\n", "")
-    sim.run(f"replay failover.scn {NODE}", 1)
+    sim.run(f"replay failover.scn {NODE}", 3)
 
 
 def test_majorities_count_from_the_first_write(sim, template):

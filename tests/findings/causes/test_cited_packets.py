@@ -3,7 +3,7 @@
 import re
 
 from support import ROOT
-from support.simulator import Simulator
+from support.simulator import Simulator, with_named_checks
 
 CITATION = re.compile(r"(?m)^ +step (\d+): .*\n +(?:\w+ )*packet from (n\d), sent in step \d+(?:, received in step (\d+))?[^:\n]*: (.*)")
 SEEDS = 12
@@ -26,7 +26,7 @@ def test_the_findings_of_the_mutants_cite_only_delivered_packets(sim: Simulator)
     for path in sorted(ROOT.glob("fuzz/mutants/*.patch")):
         head = dict(re.findall(r"(?m)^([\w.-]+): (.*)", path.read_text().partition("\n---")[0]))
         node = ("mutant:" if "node.h-only" in head else "hosted:") + head["id"]
-        options = f"--node {node} --no-shrink -j 1 --steps 500 --check all,-progress"
+        options = with_named_checks(f"--node {node} --no-shrink -j 1 --steps 500 --check all,-progress")
         for finding in sim.json(f"run {options} --seeds 1..{SEEDS}", None).findings:
             count += count_true_citations(sim.run(f"run {options} --seed {finding['seed']} --trace", None).out)
     assert count >= 20

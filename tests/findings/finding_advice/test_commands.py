@@ -9,7 +9,7 @@ SIGNATURE = "commit-quorum/old-term-entry"
 
 @pytest.fixture
 def failing_run(sim):
-    options = "--node hosted:C01 --nodes 3 --profile split --steps 500 --set batch-max=1"
+    options = "--node hosted:C01 --nodes 3 --profile split --steps 500 --set batch-max=1 --check all,commit-quorum"
     return f"run {options} --seed {sim.search(options, SIGNATURE, mean=6)['seed']}"
 
 
@@ -46,9 +46,9 @@ def test_a_verbose_finding_without_a_scenario_has_its_rule_and_its_saved_run(sim
     assert "  rule: an entry is committed only if it is of the committing term" in out
 
 
-@pytest.mark.parametrize("scenario, explanation", [("harmless", SIGNATURE), ("unmet", "every expectation of a scenario holds")])
-def test_a_failed_scenario_can_be_explained_and_drawn(sim, scenario, explanation):
-    out = sim.run(f"replay {scenario}.scn", 1).out
+@pytest.mark.parametrize("scenario, status, explanation", [("harmless", 3, SIGNATURE), ("unmet", 1, "every expectation of a scenario holds")])
+def test_a_failed_scenario_can_be_explained_and_drawn(sim, scenario, status, explanation):
+    out = sim.run(f"replay {scenario}.scn", status).out
     assert explanation in sim.shell(command("explain", out)).out
     sim.shell(command("draw it", out))
 

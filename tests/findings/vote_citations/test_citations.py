@@ -4,6 +4,8 @@ import re
 
 import pytest
 
+from support.simulator import with_named_checks
+
 KINDS = {
     "vote": r"voted for n(?P<vote>\d+) in term (?P<term>\d+)",
     "election": "started an election",
@@ -85,7 +87,8 @@ def test_each_cited_step_is_that_event_in_the_trace(sim, node, kinds, mean):
     def has_kinds(finding):
         return finding["kind"] == "violation" and set(kinds.split()) <= {kind for kind, _, _ in citations(finding)}
 
-    result = sim.json(f"run --node {node} --seed {sim.search(f'--node {node}', has_kinds, mean)['seed']} --no-shrink --trace", 1)
+    options = with_named_checks(f"--node {node}")
+    result = sim.json(f"run {options} --seed {sim.search(options, has_kinds, mean)['seed']} --no-shrink --trace", 1)
     assert has_kinds(result.finding)
     trace = result.records("action")
     for kind, item, found in citations(result.finding):
