@@ -51,11 +51,11 @@ for node in naive ./minimal.so ./callbacks.so; do
 done
 expect_json 0 "length == $count and all(.answer == \"not here\")" check-node --known-bugs raft
 
-# A violation before the decisive action is another bug.
-expect_json 0 'map(select(.scenario | contains("/P03-")))[0] | .answer == "cannot be told" and (.reason | contains("promise-durable"))' \
+# A violation before the decisive action is another bug, which fails the command.
+expect_json 1 'map(select(.scenario | contains("/P03-")))[0] | .answer == "cannot be told" and (.reason | contains("promise-durable"))' \
     check-node --known-bugs mutant:P01
 
-# So is a violation of another rule after it, which still fails the command. The scenario of S02 enables the check of D05's bug.
+# So is a violation of another rule after it. The scenario of S02 enables the check of D05's bug.
 expect_json 1 'map(select(.scenario | contains("/S02-")))[0] | .answer == "cannot be told" and (.reason | startswith("another failure"))' \
     check-node --known-bugs mutant:D05
 

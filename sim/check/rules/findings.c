@@ -45,12 +45,12 @@ void findings_report_minor(struct findings *f) {
 
 /* ---- runs that continue past an early warning ---- */
 
-static bool has_passed(const struct findings *f) {
+bool findings_have_passed(const struct findings *f) {
     return f->passed != NULL && f->passed->violation.is_found;
 }
 
 static bool passes(const struct findings *f, enum message_id message) {
-    if (has_passed(f)) return message_table[message].basis == BASIS_USUAL;
+    if (findings_have_passed(f)) return message_table[message].basis == BASIS_USUAL;
     return f->passed != NULL && message_needs_harm(message) &&
            (f->enabled & check_bit(message_table[message].check));
 }
@@ -89,7 +89,7 @@ static void pass_over(struct findings *f, enum message_id message) {
     /* The rules of the paper rest on nothing else but the configurations, which node.h prescribes. */
     const bool is_basis = m->check == CHECK_CONFIGURATION && (f->observables & SEES_STATUS);
     const bool is_of_design = ignored_is_outside_paper(&f->ignored, message) ||
-                              (has_passed(f) && m->basis == BASIS_USUAL);
+                              (findings_have_passed(f) && m->basis == BASIS_USUAL);
     if (is_of_design && !is_basis) return;
     if (f->lost_track == NULL) f->is_lost_on_request = true;
     findings_lose_track(f,

@@ -72,6 +72,8 @@ static inline bool findings_ignore_latest(const struct findings *f, enum check_i
            findings_ignore(f, f->pending.message, f->pending.variant);
 }
 
+/* True if the run has continued past its early warning. */
+bool findings_have_passed(const struct findings *f);
 /* Ends the step in which the run has passed its early warning. */
 __attribute__((cold)) void findings_end_warning(struct findings *f,
                                                 const struct circumstances *run);

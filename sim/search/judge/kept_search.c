@@ -226,7 +226,8 @@ static bool search(struct search *s, const struct finding_printer *printer,
 bool kept_search_run(const struct common_options *o, struct kept_claim *claims, size_t count,
                      const struct finding_printer *printer, struct verdict *verdict) {
     static struct search s;
-    struct kept_claim **group = (struct kept_claim **)exit_if_null(calloc(count + 1, sizeof *group));
+    struct kept_claim **group =
+        (struct kept_claim **)exit_if_null(calloc(count + 1, sizeof *group));
     bool is_done = true;
     for (size_t first = 0; first < count && is_done; first++) {
         if (claims[first].is_decided) continue;

@@ -4,7 +4,7 @@ import re
 
 
 def failure(sim, scenario, node):
-    return sim.json(f"replay {scenario}.scn --node ./{node}.so", 1).records("scenario")[0]
+    return sim.json(f"replay {scenario}.scn --node ./{node}.so --check all,election-safety,promise-durable,vote-once", 1).records("scenario")[0]
 
 
 def evidence(finding):
@@ -19,7 +19,7 @@ def test_a_voter_that_syncs_before_it_replies_is_not_blamed(sim):
 
 
 def test_a_reply_to_a_rival_is_no_second_reply(sim):
-    assert sim.run("replay rivals.scn --node hosted:E02", 1).text.count("already replied") == 1
+    assert sim.run("replay rivals.scn --node hosted:E02", 3).text.count("already replied") == 1
 
 
 def test_a_voter_whose_old_reply_is_counted_is_not_blamed(sim):

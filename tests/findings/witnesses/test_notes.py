@@ -4,7 +4,8 @@ import pytest
 
 
 @pytest.mark.parametrize("signature, note", [
-    ("state-machine-safety/commit-wrong-entry", "early warning"),
+    ("state-machine-safety/commit-wrong-entry", "the rule assumes no design"),
+    ("commit-quorum/too-few-copies", "early warning"),
     ("pre-vote/too-few-pre-votes", "protects availability"),
     ("election-safety/follows-unelected-node", "no longer has that rule"),
 ])

@@ -2,7 +2,7 @@ import re
 
 import pytest
 
-JUMPS = "--profile reads --set wall-jump=300ms"
+JUMPS = "--profile reads --set wall-jump=300ms --check all,leader-lease,contact,lease-promise"
 
 
 def test_the_monotonic_clock_is_that_of_the_host(sim):

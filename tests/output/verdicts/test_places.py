@@ -63,6 +63,7 @@ PLACES = [
     Place("node_check.c:node_check_conformance", "check-node ./always.so", PANIC),
     Place("node_check.c:run_benchmarks", "check-node ./dies_of_streak.so", "check-serial-writes.scn"),
     Place("node_check.c:add_benchmark_failure", "check-node ./commits_alone.so", "commit-quorum"),
+    Place("idle_test.c:play", "check-node ./dies_when_idle.so", "in the test of an idle cluster"),
     Place("node_check.c:play_bugs", "check-node hosted:P01 --known-bugs", "an earlier failure intervened"),
     Place("node_check.c:node_check_propose", "check-node ./of_five.so --propose --seeds 1..60", "fails with panic/"),
 
@@ -92,7 +93,7 @@ SEARCHES = {
     "sim/search/shrink", "finding.c:finding_shrink", "command_shrink.c", "sim/app/output/report",
     "repetition.c", "run_record.c", "delay_comparison.c", "diagnosis.c", "run_findings.c",
     "base_replay.c", "base_search.c", "base_comparison.c:report_first_violation",
-    "regression_test.c", "reliability.c",
+    "regression_test.c", "reliability.c", "scenario_harm.c", "scenario_replay.c:trace_harm",
     "known_policy.c:run_seed",  # It finds the harmless entries of a seed that the campaign runs too.
     "command_detect.c",  # Its nodes are the mutants, whose failures it measures.
 }

@@ -68,7 +68,9 @@ void check_durability_all(struct checks *k) {
 
 void check_durability_probed(struct checks *k) {
     if (k->chain.last <= k->tree.base || !k->has_history) return;
-    if (findings_ignore(&k->found, MESSAGE_ELECTABLE, VARIANT_NONE)) return; /* Probes are slow. */
+    if (findings_have_passed(&k->found) ||
+        ignored_covers(&k->found.ignored, MESSAGE_ELECTABLE, VARIANT_NONE))
+        return; /* Probes are slow. */
     const struct witness_query query = {.voters = cluster_ids(k->cluster),
                                         .entry = chain_at(&k->chain, k->chain.last)->record};
     count_case(k, CASE_INCOMPLETE_LOG);

@@ -1,6 +1,8 @@
 /* safe_copies.c - tests a set of copies against each configuration by which a node without the entry could be elected. */
 #include "safe_copies.h"
 
+#include <sys/param.h>
+
 #include "check/rules/shadow_members.h"
 
 static bool can_elect(const struct checks *k, const struct node_members *m, node_set voters) {
@@ -13,13 +15,16 @@ static bool may_elect_on_path(const struct checks *k, const struct log_shadow *l
                               node_set others) {
     const bool has_rivals = record_of(k, chain_at(&k->chain, k->chain.last)->record)->term <
                             record_of(k, shadow_at(log, index))->term;
+    const uint64_t oldest = MAX(k->chain.last, log->base);
     do {
         const struct tree_record *r = record_of(k, shadow_at(log, index - 1));
         struct node_members m = r->members;
         if (has_rivals) m.outgoing = 0;
-        if (m.voters == 0 || can_elect(k, &m, others)) return true;
+        const bool has_copy =
+            (members_voting(&m) & ~others) != 0; /* An unknown configuration has none. */
+        if (!has_copy || can_elect(k, &m, others)) return true;
         index = r->members_index;
-    } while (index > k->chain.last && index > log->base);
+    } while (index > oldest);
     return false;
 }
 

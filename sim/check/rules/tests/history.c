@@ -31,7 +31,8 @@ static struct run {
     check_set enabled;
     const struct check *awaited;
     const struct machine_impl *machine;
-    bool has_model;
+    bool has_model, passes_warning;
+    struct passed_warning passed;
     char creation[STATEMENT_SIZE];
     uint64_t read_count, watch_count;
     const char *refusal; /* Why the cluster or a node has not done what a statement says. */
@@ -96,6 +97,7 @@ static bool describe_run(struct words *w) {
     if (words_take(w, "level")) declare(w);
     else if (words_take(w, "ignore"))
         cr_assert_null(ignored_parse(&run.settings.config.ignored, words_any(w)));
+    else if (words_take(w, "pass a warning")) run.passes_warning = true;
     else if (words_take(w, "without exemption")) cr_assert(exemption_disable(words_any(w)));
     else if (words_take(w, "without")) run.enabled &= ~check_bit(read_check(w));
     else if (words_take(w, "machine")) {
@@ -160,6 +162,7 @@ static void begin(void) {
             checks_add_machine(checks, run.machine, run.has_model ? run.machine : NULL, true));
     checks_reset(checks, run.enabled, config);
     if (run.awaited != NULL) checks_await(checks, (enum check_id)(run.awaited - check_table));
+    if (run.passes_warning) checks_pass_warning(checks, &run.passed);
     puppet_direct(run.creation);
     checks_observe(checks, cluster, cluster_reset_manual(cluster, config));
     FOR_EACH_NODE (id, cluster_ids(cluster)) finish_event(id, true);
@@ -436,7 +439,8 @@ static void play(const char *statement) {
 }
 
 static void add_verdict(struct text *t) {
-    const struct violation *v = checks_violation(checks);
+    const struct violation *v = checks_violation(checks), *warning = &run.passed.violation;
+    if (warning->is_found) text_add(t, "after %s: ", message_signature(warning->message).text);
     if (v != NULL) {
         violation_add_signature(t, v);
         text_add(t, ": %s", v->text);

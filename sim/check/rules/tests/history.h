@@ -6,6 +6,7 @@
  *                                 "watches", "repeats-writes", "names-leader" and "quorums VOTERS ELECTION COMMIT".
  *     created: ACTS               The first start of each node performs these.
  *     set nodes 5, ignore SIGNATURE, await CHECK, without CHECK, without exemption NAME
+ *     pass a warning              The run continues past its first one. The verdict then begins with "after SIGNATURE: ".
  *     machine [with files] [with a model]
  *
  * "NODES EVENT: ACTS" lets each of the nodes handle an event. Without a name, that means nothing to the rules.

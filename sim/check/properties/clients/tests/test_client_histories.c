@@ -34,6 +34,10 @@ static const struct pairs acknowledgements[] = {
      "end scenario"},
     {"A command whose commit is known needs no further proof at the end.", LEGAL, "acknowledged/acknowledged-unexecuted",
      "level 2; elect n1; n1 propose c1:; n12: append 1 c1, store; n1: [commit 1, reply c1; end scenario|reply c1]"},
+    {"A copy in one visible log does not make a command safe, even if its leader hides its own.",
+     "acknowledged/acknowledged-unexecuted", LEGAL,
+     "level 2 tasks deferred-status; set nodes 5; elect n1; n12345: append 1, store; n12345: commit 1; "
+     "n1 propose c1: append 1 c1, store, defer; [n2|n23]: append 1 c1, store; n1: reply c1, defer"},
     {"A leader that halts may acknowledge a command that a quorum stores.", LEGAL, "acknowledged/acknowledged-unexecuted",
      "level 2 file-errors; " SETTLED "n1 propose c1: append 1 c1, store; [n2: append 1 c1, store|n2:]; n1: write; fail n1; "
      "n1: commit 2, reply c1, halt"},

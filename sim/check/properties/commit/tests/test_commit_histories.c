@@ -47,6 +47,13 @@ static const struct pairs old_terms[] = {
 static const struct pairs few_copies[] = {
     {"Half of an even number of voters meets every majority.", LEGAL, "commit-quorum/too-few-copies",
      "level 2; set nodes [4|5|2 => legal]; elect n1; n1: append 1, store; [n2: append 1, store|n2: append 1, flush|]; n1: commit 1"},
+    {"A copy that is not durable neither protects the entry nor endangers it.", LEGAL, "commit-quorum/too-few-copies",
+     "level 2; " FOUR "n1: append 1, store; n2: append 1, [store|flush]; n3: append 1, flush; n1: commit 2"},
+    {"Half is enough for an entry that a follower compacts at once.", LEGAL, "state-machine-safety/snapshot-wrong-state",
+     "level 2; " FOUR "n1: append 1, store; n2: append 1, [store|flush]; n3: term 2, compact 2/1"},
+    {"Half may commit a configuration that takes effect when it is applied.", LEGAL, "commit-quorum/too-few-copies",
+     "level 2 membership members-on-apply; " FOUR "assume changed; n1234: uses voters n1234; "
+     "n1: append 1 voters n12, append 1, store; n2: append 1 voters n12, append 1, [store|flush]; n1: commit 3, uses log"},
     {"The leader is half of two voters.", LEGAL, "commit-quorum/too-few-copies",
      "level 2; set nodes [2|3]; elect n1; n1: append 1, store; n1: commit 1"},
     {"A larger election quorum needs fewer copies.", LEGAL, "commit-quorum/too-few-copies",

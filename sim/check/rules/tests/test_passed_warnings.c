@@ -1,0 +1,37 @@
+/* test_passed_warnings.c - a run that looks for a harm continues past its first early warning. */
+#include "pairs.h"
+
+/* clang-format off */
+#define CHANGED "after vote-once/vote-changed: "
+#define FEW_VOTES "after election-safety/too-few-votes: "
+/* n3 votes for both n1 and n2 in term 1. */
+#define TWO_VOTES "elect n1 by n13; n2: term 1, vote n2, store; n3: vote n2, store; "
+
+static const struct pairs passed_warnings[] = {
+    {"Only such a run continues.", CHANGED LEGAL, "vote-once/vote-changed",
+     "[pass a warning|]; level 2; " TWO_VOTES},
+    {"A warning that is ignored, or whose check is off, is not the first one.", CHANGED LEGAL, LEGAL,
+     "pass a warning; [|ignore vote-once/vote-changed|without vote-once]; level 2; n3: term 1, vote n1; n3: vote n2"},
+    {"A rule of the paper ends the run, but no later warning does.", CHANGED "election-safety/two-leaders", CHANGED LEGAL,
+     "pass a warning; level 2; " TWO_VOTES "[n2: leader|n2: term 2, vote n2, leader]"},
+    {"Neither does a later warning replace the first, even if its check is off.", CHANGED LEGAL, CHANGED LEGAL,
+     "pass a warning; [|without election-safety]; level 2; " TWO_VOTES "n2: term 2, vote n2, leader"},
+    {"A rule of availability is no warning to pass, and after one it is no harm.", "pre-vote/too-few-pre-votes", CHANGED LEGAL,
+     "pass a warning; level 3 pre-vote; set pre-vote on; n3: term 1, vote n1; [|n3: vote n2]; n2: term 1, vote n2"},
+    {"A rule of the paper that comes first has no warning.", "leader-append-only", CHANGED "leader-append-only",
+     "pass a warning; level 2; elect n1; n1: append 1, store; [|n3: vote n2]; n1: truncate 0"},
+    {"Of a warning and a harm in one step, the warning counts only if it would have ended the run.",
+     FEW_VOTES "election-safety/two-leaders", "leader-append-only",
+     "pass a warning; level 2; elect n1 by n12; n1: append 1, store; [n3: term 1, vote n3, leader|n1: truncate 0, append 1 c1, commit 1]"},
+    {"Of two warnings in one step, that of the earlier check counts.", FEW_VOTES LEGAL, "after commit-quorum/too-few-copies: " LEGAL,
+     "pass a warning; level 2; [n1: term 1, vote n1, leader, append 1, commit 1|elect n1; n1: append 1, store; n1: commit 1, vote n2]"},
+    {"An ignored rule of the paper still makes the rules lose track.", CHANGED "lost track", CHANGED "leader-append-only",
+     "pass a warning; [ignore leader-append-only/log-truncated|]; level 2; elect n1; n1: append 1, store; n3: vote n2; n1: truncate 0"},
+    {"No probe looks for an electable node after a warning, or if that rule is ignored.",
+     "after committed-durability/electable-without-entry: " LEGAL, LEGAL,
+     "pass a warning; [|ignore committed-durability/electable-without-entry]; level 2; elect n1; n1: append 1, store; "
+     "[|n3: vote n2 => " CHANGED LEGAL "]; n1: compact 1/1, store"},
+};
+/* clang-format on */
+
+TEST_PAIRS(passed_warnings, passed_warnings)
