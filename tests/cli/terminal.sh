@@ -26,4 +26,10 @@ start script -qec "echo \$\$ >campaign; $on_terminal run --seeds 1..100000000" /
 wait_for grep -qE ' of 100000000 seeds, [0-9]+/s, .* left' background.out
 kill -INT "$(cat campaign)"
 ends_with 130
+
+build_node slow
+start script -qec "echo \$\$ >campaign; $on_terminal check-node ./slow.so" /dev/null
+wait_for grep -qE 'tests done: [0-9]+' background.out
+kill -INT "$(cat campaign)"
+ends_with 130
 finish

@@ -56,6 +56,7 @@ def test_bounded_use_is_no_growth(sim: Simulator, statements: str) -> None:
 
 @pytest.mark.parametrize("place, statements, words", [
     ("APPEND", "if (n->was_deposed) keep(n, 24)", "each second; replay it"),
+    ("HEARTBEAT", "if (n->base > 0) keep(n, 24)", "each second; replay it"),
     ("HEARTBEAT", 'if (misses_peer(n)) host->set_timer(host, n->ticks, 3600000000)', r"while n\d is cut off; replay it"),
 ])
 def test_check_node_warns_after_faults_and_without_a_member(sim: Simulator, place: str, statements: str, words: str) -> None:
