@@ -7,7 +7,7 @@ import pytest
 
 from support import ROOT, nodes
 from support.header import SUFFIXES, Header
-from support.simulator import Simulator
+from support.simulator import Simulator, with_named_checks
 
 FINDINGS = 8  # Of each campaign, so that a frequent bug does not outweigh the others.
 MUTANT_SEEDS = 40  # At each level. The scenarios cover the rarer mutants.
@@ -55,8 +55,9 @@ def test_an_example_names_its_cause(sim: Simulator, cause: str) -> None:
     if node.endswith(SUFFIXES):
         nodes.build(sim.topic / node, sim.work / "wrong.so", ["-O0"])
         node = "./wrong.so"
+    options = with_named_checks(f"--node {node} --seeds 1..10")
     # Only a liveness phase depends on the seed. The replay ends with the first failure.
-    assert causes_in(sim.run(f"replay '{sim.topic / scenario}' --node {node} --seeds 1..10", 1).out) == {cause}
+    assert causes_in(sim.run(f"replay '{sim.topic / scenario}' {options}", 1).out) == {cause}
 
 
 def test_the_scenarios_of_the_mutants_name_all_other_causes_and_no_wrong_one(sim: Simulator) -> None:
