@@ -67,7 +67,8 @@ def test_a_run_may_end_before_its_first_commit_is_announced(sim, template):
 def test_a_wrong_message_in_the_trial_run_points_to_the_decoder(sim, template):
     template("server.py", "os.fsync(file)", "pass")
     template("server.py", "os.fsync(directory)", "pass")
-    assert "(seed 0), so check the decoder, and then the server" in " ".join(sim.run(CAMPAIGN + " --no-shrink --check all,promise-durable", 1).text.split())
+    text = sim.run(CAMPAIGN + " --no-shrink --check all,promise-durable", 1).text
+    assert "(seed 0), so check the decoder, and then the server" in " ".join(text.split())
 
 
 def test_a_finding_says_if_the_decoder_has_missed_a_kind_of_message(sim, template):

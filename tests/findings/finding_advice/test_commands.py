@@ -46,7 +46,8 @@ def test_a_verbose_finding_without_a_scenario_has_its_rule_and_its_saved_run(sim
     assert "  rule: an entry is committed only if it is of the committing term" in out
 
 
-@pytest.mark.parametrize("scenario, status, explanation", [("harmless", 3, SIGNATURE), ("unmet", 1, "every expectation of a scenario holds")])
+@pytest.mark.parametrize("scenario, status, explanation", [
+    ("harmless", 3, SIGNATURE), ("unmet", 1, "every expectation of a scenario holds")])
 def test_a_failed_scenario_can_be_explained_and_drawn(sim, scenario, status, explanation):
     out = sim.run(f"replay {scenario}.scn", status).out
     assert explanation in sim.shell(command("explain", out)).out

@@ -4,7 +4,8 @@ import re
 
 
 def failure(sim, scenario, node):
-    return sim.json(f"replay {scenario}.scn --node ./{node}.so --check all,election-safety,promise-durable,vote-once", 1).records("scenario")[0]
+    named = "--check all,election-safety,promise-durable,vote-once"
+    return sim.json(f"replay {scenario}.scn --node ./{node}.so {named}", 1).records("scenario")[0]
 
 
 def evidence(finding):
