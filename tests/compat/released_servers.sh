@@ -92,9 +92,10 @@ apply_patch stale_vote --directory members
 stays_red stale-vote members/correct.server leader-completeness/grants-stale-log
 opens stale-vote members/correct.server
 
-# This Go server finds the current SDK beside it.
+# This Go server finds the current SDK beside it, and so needs the changelog's upgrade step.
 release e3e6a047
 mkdir go && cd go && cp -R "$root/sdk/go/raftsim" . && tar -xzf "$released/server.tar.gz" && cd server || exit 1
+command_exits 0 go mod edit -go=1.27.0
 command_exits 0 go run raftsim/cmd/buildnode
 BUG=late-reply
 stays_red late-reply ./libnode.so key-value/revision-goes-back
