@@ -83,7 +83,7 @@ prints "| a debug line on stdout" "| a debug line on stderr"
 finds panic/panicked/deadlock 2023 lock
 has report "$work/buggy/src/raft/raft.go:"
 rm -r buggy && solution buggy 2023
-start "$raftsim" lab buggy/src -j 1
+start "$raftsim" lab buggy/src -j 1 --check all,panic # Each set of options has its own list of failures.
 wait_for grep -q 'saved failure' background.err
 kill -TERM "$pid"
 ends_with 130

@@ -114,12 +114,12 @@ def test_a_signature_that_later_seeds_make_new_is_not_shrunk_again(sim):
 def test_an_old_bug_that_has_spread_is_called_more_frequent(sim):
     sim.build("unsaved_vote", "old.so", "-USAVES -DSAVES=n->sim.config.node_count>3")
     job = "run --node ./unsaved_vote.so --base ./old.so --nodes 3..7 --steps 40 --profile calm --seeds 1..128"
-    sim.run(f"{job} --keep-going --format json >job.json", 1)
-    for text in (sim.run(job, 1).text, sim.run("merge job.json", 1).text):
+    sim.run(f"{job} --keep-going --format json >job.json", 3)
+    for text in (sim.run(job, 3).text, sim.run("merge job.json", 3).text):
         assert "signatures: 0 new" in text
         scenario = re.search(r"an old bug has become more frequent: .* seeds, against \d+ in the base; the base also fails (\S+)", text)
         assert scenario
-    sim.run(f"replay {scenario[1]} --node ./old.so --expect pass", 1)
+    sim.run(f"replay {scenario[1]} --node ./old.so --expect pass", 3)
 
 
 def test_another_timing_does_not_excuse_a_more_frequent_safety_bug(sim):
@@ -129,8 +129,9 @@ def test_another_timing_does_not_excuse_a_more_frequent_safety_bug(sim):
 
 
 def test_a_failed_job_runs_the_benchmarks(sim):
-    sim.build("unsaved_vote", "new.so", "-UIS_LAZY -DIS_LAZY=1")
-    text = sim.run(f"run --node ./new.so --base ./template.so {SHORT} --nodes 3 --seeds 1..300", 1).text
+    """No benchmark has four nodes. One that broke the rule would give no measurement."""
+    sim.build("unsaved_vote", "new.so", "-UIS_LAZY -DIS_LAZY=1 -USAVES -DSAVES=n->sim.config.node_count!=4")
+    text = sim.run(f"run --node ./new.so --base ./template.so {SHORT} --nodes 4 --seeds 1..300 --check all,promise-durable", 1).text
     assert "128 seeds; signatures: 1 new" in text
     assert "warning: the recovery benchmark serial-writes takes" in text
 
