@@ -30,7 +30,9 @@ def test_one_scenario_leads_from_the_wrong_step_to_the_harm(sim, options, warnin
     assert f'kept "{warning}' in finding["scenario_text"] and len(actions(finding["scenario_text"])) <= 30
     wrong, harmful = map(int, re.search(r"breaks the rule at step (\d+).*harm at step (\d+)", finding["scenario_text"], re.S).groups())
     assert wrong <= harmful
-    assert f"harm at step {harmful}: " in (sim.work / finding["report"]).read_text()
+    report = (sim.work / finding["report"]).read_text()
+    assert f"harm at step {harmful}: " in report
+    assert f"<tr><td>{harmful}<td>" in report.split("<h2>Shrunk run")[1].split("</section>")[0], "its events do not reach the harm"
 
     replay = sim.run(f"replay {finding['scenario']} --expect pass --trace", 1).out
     assert f"  harm at step {harmful}: " in replay
@@ -94,6 +96,13 @@ def test_a_stall_that_follows_is_called_a_stall(sim):
     record = sim.json("replay stall.scn --node ./forgets_vote_and_stalls.so", 3).records("scenario")[0]
     assert (record["outcome"], record["check"]) == ("stalled", "vote-once")
     assert record["harm_signature"].startswith("progress/")
+
+
+def test_a_crash_that_follows_is_a_harm(sim):
+    run = first_run(sim, "--node ./forgets_vote_and_aborts.so --nodes 3 --profile calm", "vote-once/*", 2)
+    finding = sim.json(f"{run} --no-shrink", 1).finding
+    assert (finding["kind"], finding["check"]) == ("violation", "vote-once")
+    assert finding["harm_signature"].startswith("aborted/SIGABRT")
 
 
 def test_a_known_finding_is_no_harm(sim):

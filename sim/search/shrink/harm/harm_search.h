@@ -3,7 +3,7 @@
  *     the input, continued --> its witness, elected --> further seeds
  *
  * Each run continues past its first early warning, with only the rules that assume no design. Its failure is a harm
- * only if that warning has the signature of the input. A stall is kept while the search goes on for a violation.
+ * only if that warning has the signature of the input. A stall is kept while the search continues for a violation.
  * The search has a budget of work of its own, so its result depends neither on the machine nor on shrinking. */
 #ifndef HARM_SEARCH_H
 #define HARM_SEARCH_H
