@@ -23,6 +23,9 @@ meson setup "$build" -Dfuzzing_engine=oss-fuzz -Dtests=false -Dmutants=false -De
     -Dbuildtype=plain -Dprefer_static=true -Db_lundef=false
 ninja -C "$build" "${targets[@]/#/fuzz/fuzz_}"
 
+# RAFTSIM_NODE may name a dialect.
+install -D -m 644 -t "$OUT/dialects" "$build/fuzz/dialects/dialects.so"
+
 for target in "${targets[@]}"; do
     cp "$build/fuzz/fuzz_$target" "$OUT"
     cp fuzz/libfuzzer.options "$OUT/fuzz_$target.options"

@@ -1,7 +1,6 @@
 /* combination.c - turns names of dialects into a node of host.h, and prints the table. */
 #include "base/common/text.h"
 #include "dialect.h"
-#include "node/catalog/node_dialect.h"
 
 /* ---- sets of dialects: one flag for each row ---- */
 
@@ -70,8 +69,8 @@ static void declare(struct host_impl *impl, const struct dialect *d) {
     if (d->hooks != NULL && d->hooks->declare != NULL) d->hooks->declare(impl);
 }
 
-const struct host_impl *dialects_wrap(const struct host_impl *core, const char *names,
-                                      struct node_problem *problem) {
+static const struct host_impl *wrap(const struct host_impl *core, const char *names,
+                                    dialects_container *container, struct node_problem *problem) {
     struct text t = text_begin(problem->text, sizeof problem->text);
     bool is_chosen[DIALECTS_MAX] = {false};
     if (!choose(names, is_chosen, &t)) return NULL;
@@ -84,7 +83,7 @@ const struct host_impl *dialects_wrap(const struct host_impl *core, const char *
         c->dialects[c->count++] = &dialect_table[i];
         declare(&c->impl, &dialect_table[i]);
     }
-    wrapper_install(&c->impl);
+    wrapper_install(&c->impl, container);
     return &c->impl;
 }
 
@@ -138,7 +137,7 @@ static void add_changes(struct text *t, const struct dialect *d) {
     if (reports) text_add(t, " reports");
 }
 
-void dialects_print(FILE *out) {
+static void print(FILE *out) {
     for (const struct dialect *d = dialect_table; d < dialect_table + dialect_count; d++) {
         char conflicts[1024], lacks[256], changes[32];
         struct text t = text_begin(conflicts, sizeof conflicts);
@@ -156,3 +155,5 @@ void dialects_print(FILE *out) {
         if (d->level_min > 0) fprintf(out, "  level: %u\n", d->level_min);
     }
 }
+
+const struct dialect_library raftsim_dialects = {.wrap = wrap, .print = print};

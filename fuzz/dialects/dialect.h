@@ -12,6 +12,7 @@
 #define DIALECT_H
 
 #include "core_state.h" /* struct node of raft/host/core.c; see meson.build. */
+#include "node/catalog/node_dialect.h"
 
 /* ---- what passes through the layers ---- */
 
@@ -137,7 +138,7 @@ struct wrapper {
 };
 
 /* wrapper.c: sets the functions of `impl`, which is that of a combination. */
-void wrapper_install(struct host_impl *impl);
+void wrapper_install(struct host_impl *impl, dialects_container *container);
 /* wrapper.c: gives an event to the core, or a call to the host. */
 void wrapper_deliver(struct wrapper *w, struct item *item);
 

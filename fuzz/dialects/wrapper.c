@@ -2,7 +2,8 @@
 #include <assert.h>
 
 #include "dialect.h"
-#include "node/host/host_flags.h"
+
+static dialects_container *combination_of;
 
 /* ---- items that have passed all layers ---- */
 
@@ -185,7 +186,7 @@ static void handle(struct wrapper *w, struct item event) {
 
 static void *start(struct host *host, const struct host_config *config) {
     static const struct hooks no_hooks;
-    const struct combination *c = host_container(config);
+    const struct combination *c = combination_of(config);
     struct wrapper *w = calloc(1, sizeof *w + c->count * sizeof w->layers[0]);
     if (w == NULL) abort();
     w->inner = inner_host;
@@ -266,7 +267,8 @@ static void entry(void *node, uint64_t index, struct host_entry *out) {
     w->combination->core->entry(w->core, index, out);
 }
 
-void wrapper_install(struct host_impl *impl) {
+void wrapper_install(struct host_impl *impl, dialects_container *container) {
+    combination_of = container;
     impl->start = start;
     impl->stop = stop;
     impl->receive = receive;

@@ -5,10 +5,12 @@
  *     engine_answer()    --> the page reads the answer, which ends with a 0
  *
  * A node that fails an assertion ends the instance, as it would end a process. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/catalog/node_dialect.h"
+#include "node/catalog/own_library.h"
 #include "node/catalog/programs.h"
 #include "node/machine/shared_object.h"
 #include "play.h"
@@ -39,6 +41,20 @@ EXPORT(void, engine_enabled, void) { play_enabled(&play); }
 EXPORT(void, engine_state, void) { play_state(&play); }
 EXPORT(void, engine_text, void) { play_text(&play); }
 
+/* engine.js links the mutant, and returns the address of the symbol. NULL: the page lacks that mutant. */
+__attribute__((import_module("page"), import_name("mutant_symbol"))) const void *
+page_mutant_symbol(const char *id, const char *symbol);
+
+const void *own_library_symbol(const char *directory, const char *name, const char *symbol,
+                               struct node_problem *problem) {
+    (void)directory;
+    const void *address = page_mutant_symbol(name, symbol);
+    if (address == NULL)
+        snprintf(problem->text, sizeof problem->text,
+                 "this page lacks mutant:%s; write a page for it with raftsim report --play", name);
+    return address;
+}
+
 /* A page runs no node of host.h. */
 const struct node_impl *node_with_dialects(const struct host_impl *core, const char *name,
                                            struct node_problem *problem) {
@@ -46,7 +62,7 @@ const struct node_impl *node_with_dialects(const struct host_impl *core, const c
     return NULL;
 }
 
-/* A page has no shared libraries. */
+/* A page has no shared libraries of users. */
 bool shared_is_meant(const char *name) {
     (void)name;
     return false;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/common/prefix.h"
 #include "cluster/world/command.h"
 #include "node/catalog/nodes.h"
 #include "run/plan/fit.h"
@@ -203,7 +204,11 @@ bool play_take(struct play *p, const char *line) {
 
 /* ---- opening ---- */
 
-static bool use_node(struct play *p, const struct node_impl *impl) {
+/* `error` says why there is no node. A page may lack a mutant that the program has. */
+static bool use_node(struct play *p, const struct node_impl *impl,
+                     const struct scenario_impl_error *error) {
+    if (impl == NULL && starts_with(error->name, "mutant:") && mutant_find(error->name) != NULL)
+        return fail(p, error->problem.text);
     if (impl == NULL) return fail(p, "unknown node: this page contains only the built-in nodes");
     simulator_free(&p->simulator);
     return simulator_new(&p->simulator, impl, CHECK_ALL) || fail(p, "out of memory");
@@ -272,7 +277,7 @@ bool play_open(struct play *p, const char *text, size_t size) {
         snprintf(why, sizeof why, "line %u: %s", errors.items[0].line, errors.items[0].text);
         return fail(p, why);
     }
-    if (!use_node(p, scenario_impl(&s, &unknown))) {
+    if (!use_node(p, scenario_impl(&s, &unknown), &unknown)) {
         scenario_free(&s);
         return false;
     }
@@ -321,9 +326,10 @@ static bool read_seed(struct play *p, const char *request, struct seed *out) {
     bool is_read = seed[0] != 0 && *end == 0 && profile_find(profile, &r.profile) &&
                    read_range(nodes, &r.nodes_min, &r.nodes_max);
     if (!is_read) return fail(p, "expected a seed such as 42 swarm 3..7 raft");
-    const struct node_impl *impl = node_find(node);
+    struct scenario_impl_error unknown = {.name = node};
+    const struct node_impl *impl = node_open(node, &unknown.problem);
     bool is_same = p->simulator.cluster != NULL && p->simulator.cluster->impl == impl;
-    if (!is_same && !use_node(p, impl)) return false;
+    if (!is_same && !use_node(p, impl, &unknown)) return false;
     r.impl = p->simulator.cluster->impl;
     r.log_max = p->simulator.cluster->impl->log_max;
     r.has_fixed_members = !node_has(p->simulator.cluster->impl, HOST_MEMBERSHIP);

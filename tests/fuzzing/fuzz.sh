@@ -8,9 +8,10 @@
 . "$(dirname "$0")/../lib.sh"
 require prlimit
 
-# The program looks for the targets next to itself.
+# The program looks for the targets and the mutants next to itself.
 real_targets=$(dirname "$raftsim")/fuzz
 cp "$raftsim" raftsim
+ln -s "$real_targets/mutants" "$real_targets/dialects" .
 printf '%s\n' '#!/bin/sh' '[ "$1" != fuzz ] || { shift && set -- fuzz -j 1 "$@"; }' "exec '$work/raftsim' \"\$@\"" >one-worker
 chmod +x one-worker
 raftsim=$work/one-worker

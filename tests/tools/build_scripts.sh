@@ -9,14 +9,13 @@ printf '%s\n' head @style@ body @script@ end >plain/page.html
 echo style >plain/a.css
 echo script >plain/a.js
 cp "$root"/fuzz/mutants/C01-*.patch plain/a.patch
-echo 'const char build_id[] = "id";' >plain/id.c
 cp -R plain 'my [src] 2'
 
 page() { "$root/reports/page_template.sh" "$1/out.c" "$1/page.html" "$1/a.css" "$1/$2.js"; }
 build_id() { "$root/sim/build_id.sh" "$1/out.c" log 1.0 "$1/a.css" "$1/$2.js"; }
 bytes() { "$root/tools/meson/embed_bytes.sh" "$1/out.c" name "$1/$2.js"; }
 texts() { "$root/sim/base/common/embed.sh" "$1/out.c" name "a=$1/$2.js"; }
-mutants() { "$root/fuzz/mutants/table.sh" "$1/out.c" "$1/id.c" "$1/$2.patch"; }
+mutants() { "$root/fuzz/mutants/table.sh" "$1/out.c" "$1/$2.patch"; }
 
 for script in page build_id bytes texts mutants; do
     command_exits 0 $script plain a

@@ -51,13 +51,12 @@ clang_tidy() {
 # Of the commands that compile a file, one is enough: that with marks, which sees the most code. Each assertion of a test doubles
 # the analyzer's paths, and the sanitizers run the one that is taken.
 lint_c() {
-    sources '*.c' raft reports sim fuzz examples/server tests/checks/porcupine tests/support | grep -v /mutant_bound.c | grep -vE "$deep_only" |
+    sources '*.c' raft reports sim fuzz examples/server tests/checks/porcupine tests/support | grep -vE "$deep_only" |
         jq --raw-input --raw-output --slurpfile database "$build/compile_commands.json" --arg root "$PWD" --arg analyzer "$analyzer" \
             --arg no_analyzer "$no_analyzer" '("../" + .) as $file | [$database[0][] | select(.file | IN($file, $root + $file[2:])).command]
-            | max_by([contains("RAFT_MARKS"), (contains("mutant_symbols") | not)]) // error("the build lacks \($file)")
+            | max_by(contains("RAFT_MARKS")) // error("the build lacks \($file)")
             | sub("^.*? -I"; "-I") | sub(" -MD .*"; "") | split($root) | join("..")
             | "\(if $file | contains("/tests/") then $no_analyzer else $analyzer end) \($file) \(.)"' >"$work/commands" &&
-        echo "$analyzer ../reports/play/mutant_bound.c --target=wasm32" >>"$work/commands" &&
         (cd "$build" && clang_tidy <"$work/commands")
 }
 

@@ -40,7 +40,7 @@ def compile_wheel(directory: Path, is_gcc: bool, clang: str) -> Path:
         prefix, program = Path(work, "prefix"), Path(work, "program")
         install_program(program, ["-Dquick=true", f"-Db_lto={str(is_gcc).lower()}"], prefix)
         if clang:
-            install_fuzzer(Path(work, "fuzzer"), ["-Dquick=true", f"-Dprogram_build={program}", "-Dmutants=false"], prefix, clang)
+            install_fuzzer(Path(work, "fuzzer"), ["-Dquick=true", f"-Dprogram_build={program}"], prefix, clang)
         else:
             print("The fuzzer is left out. To add it, install clang and libclang-rt-dev, and then install raftsim again.")
         return write_wheel(prefix, PLATFORM, directory)

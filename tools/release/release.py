@@ -28,7 +28,6 @@ def cross_file(architecture: str, sysroot: Path) -> str:
 c = {compiler}
 clang-19 = {clang}
 c_ld = 'lld-19'
-ld.bfd = 'ld.lld-19'
 ar = 'llvm-ar-19'
 strip = 'llvm-strip-19'
 pkgconfig = 'pkg-config'

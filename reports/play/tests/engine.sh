@@ -23,21 +23,31 @@ END
     node "$work/session.js" "$wasm"
 }
 
-# A page has the mutant of its scenario, and names any other as missing.
-cut_for_page() {
+# page_engine SCENARIO WASM - extracts the engine of the page for that scenario.
+page_engine() {
+    "$raftsim" report --play "$1" -o "$1.html" >/dev/null
+    sed -n 's/.*id="engine">\([^<]*\)<.*/\1/p' "$1.html" | base64 -d | gunzip >"$2"
+}
+
+# A page has the mutants of its scenario, and names any other as missing. Each runs as it does in the program.
+mutants_of_pages() {
     printf 'node mutant:C01\nrun 1s\n' >"$work/one.scn"
-    "$raftsim" report --play "$work/one.scn" -o "$work/one.html" >/dev/null
-    sed -n 's/.*id="engine">\([^<]*\)<.*/\1/p' "$work/one.html" | base64 -d | gunzip >"$work/page.wasm"
+    page_engine "$work/one.scn" "$work/page.wasm"
     size=$(wc -c <"$work/page.wasm")
     [ "$size" -le $((8 << 20)) ] || { echo "the engine exceeds the 8 MiB that Chromium compiles synchronously"; exit 1; }
-    [ "$size" -lt "$(wc -c <"$wasm")" ] || { echo "the page has all mutants"; exit 1; }
-    cat "$play/engine.js" - >"$work/cut.js" <<'END'
-const assert = require('assert'), engine = new Engine(require('fs').readFileSync(process.argv[2]));
-const digest = name => engine.digest(`1 swarm 3..3 ${name}`);
-assert.strictEqual(digest('mutant:C01'), new Engine(require('fs').readFileSync(process.argv[3])).digest('1 swarm 3..3 mutant:C01'));
-assert.throws(() => digest('mutant:C05'), /this page lacks mutant:C05/);
+    mutants=$("$raftsim" list mutants | grep -o '^mutant:[^ ]*')
+    { echo "$mutants" | sed 's/^/# /' && echo 'run 1s'; } >"$work/all.scn"
+    page_engine "$work/all.scn" "$work/all.wasm"
+    for mutant in $mutants; do
+        "$raftsim" run --seed 1 --profile calm --nodes 3..3 --node "$mutant" --no-shrink --out "$work" --format json |
+            sed -n "s/.*\"type\":\"summary\".*\"steps\":\([0-9]*\).*\"digest\":\"\([0-9a-f]*\)\".*/1 calm 3..3 $mutant \1 \2/p"
+    done >"$work/mutants.golden"
+    cat "$play/engine.js" "$tests/compare_digests.js" - >"$work/mutants.js" <<'END'
+const assert = require('assert'), { readFileSync } = require('fs');
+assert.throws(() => new Engine(readFileSync(process.argv[2])).digest('1 swarm 3..3 mutant:C05'), /this page lacks mutant:C05/);
+assert.strictEqual(compareDigests(readFileSync(process.argv[3]), readFileSync(process.argv[4], 'utf8')), '');
 END
-    node "$work/cut.js" "$work/page.wasm" "$wasm"
+    node "$work/mutants.js" "$work/page.wasm" "$work/all.wasm" "$work/mutants.golden"
 }
 
 in_chromium() {
@@ -62,7 +72,7 @@ END
 [ -n "$wasm" ] || skip "this build has no engine"
 command -v node >/dev/null || skip "node is missing"
 chromium=$(command -v chromium || command -v chromium-browser || command -v google-chrome) || skip "chromium is missing"
-cut_for_page
+mutants_of_pages
 in_node
 in_chromium
 echo "the same digests in Node.js and Chromium"

@@ -83,9 +83,8 @@ static void print_method(const struct detection *d, uint32_t method, bool is_hos
         struct detect_summary s;
         const struct detect_experiment *experiment = &d->rows[row];
         detect_summarize(d, row, ORACLE_ANY, &s);
-        if (experiment->method != method || detect_experiment_is_hosted(experiment) != is_hosted)
-            continue;
-        if (experiment->mutant->impl == &node_raft || s.trials == 0) continue;
+        if (experiment->method != method || experiment->is_hosted != is_hosted) continue;
+        if (mutant_is_correct(experiment->mutant) || s.trials == 0) continue;
         bugs++;
         always += s.detected == s.trials;
         soon += s.seconds.median >= 0 && s.seconds.median < short_seconds;
@@ -143,7 +142,7 @@ static void print_json(const struct detection *d, uint32_t row, enum detect_orac
     if (s.trials == 0) return;
     struct json_writer w = json_begin_line(stdout, "detection");
     json_put_string(&w, "node", mutant_name(d->rows[row].mutant));
-    json_put_string(&w, "interface", interface_name(detect_experiment_is_hosted(&d->rows[row])));
+    json_put_string(&w, "interface", interface_name(d->rows[row].is_hosted));
     json_put_string(&w, "run_as", d->rows[row].campaign.impl->name);
     json_put_string(&w, "method", method_name(d->rows[row].method));
     json_put_string(&w, "seen_by", oracle == ORACLE_CLIENT ? "client" : "any");

@@ -20,3 +20,14 @@ bool executable_relative_path(char path[PATH_MAX], const char *format, ...) {
     errno = ENAMETOOLONG;
     return os_fail("%s", path);
 }
+
+bool executable_find_part(char path[PATH_MAX], const char *name) {
+    /* These lead there from the program of a build, from a fuzz target, from the program of a test, and
+     * from an installed program. */
+    static const char *const directories[] = {"fuzz/", "", "../fuzz/", "../libexec/raftsim/"};
+    for (size_t i = 0; i < sizeof directories / sizeof directories[0]; i++) {
+        if (!executable_relative_path(path, "%s%s", directories[i], name)) return false;
+        if (access(path, R_OK) == 0) return true;
+    }
+    return os_fail("%s", path);
+}

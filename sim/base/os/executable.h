@@ -10,4 +10,8 @@
 __attribute__((format(printf, 2, 3))) bool executable_relative_path(char path[PATH_MAX],
                                                                     const char *format, ...);
 
+/* Finds a file that a build has below fuzz/, and an installation below libexec/raftsim/. On failure,
+ * returns false and sets os_error. */
+bool executable_find_part(char path[PATH_MAX], const char *name);
+
 #endif

@@ -14,29 +14,13 @@ static_assert((int)FILE_DISK_SECTOR == (int)FILES_SECTOR, "the sectors are the s
 /* The storage code opens one directory at a time. */
 enum { DIRECTORY = FILES_OPEN_MAX + 1 };
 
-void file_disk_clear(struct file_disk *d, bool is_bare) {
-    struct files *files = d->files != NULL ? d->files : files_new();
-    files_clear(files);
-    *d = (struct file_disk){.files = files, .is_bare = is_bare, .log = 1};
-}
+/* ---- calls ---- */
 
-void file_disk_free(struct file_disk *d) { files_free(d->files); }
-
-void file_disk_fail(void *disk, const char *what, const char *cause) {
+static void call_fail(void *disk, const char *what, const char *cause) {
     struct file_disk *d = disk;
     if (!d->is_dead) snprintf(d->problem, sizeof d->problem, "%s: %s", what, cause);
     d->is_dead = true;
 }
-
-void file_disk_crash(struct file_disk *d) {
-    bool has_tears = files_has_tears(d->files);
-    d->bad_marks += has_tears && d->is_torn;
-    files_crash(d->files, files_last(d->files), d->current.is_kill || has_tears ? UINT32_MAX : 0);
-    d->current = (struct interruption){0};
-    d->is_dead = false;
-}
-
-/* ---- calls ---- */
 
 static int64_t set_errno(int64_t result) {
     if (result < 0) errno = (int)-result;
@@ -49,7 +33,7 @@ static void count_write(struct file_disk *d) {
     if (d->current.write > 0 && --d->current.write == 0) interrupt(d);
 }
 
-int file_disk_open(void *disk, const char *path, int flags) {
+static int call_open(void *disk, const char *path, int flags) {
     struct file_disk *d = disk;
     if (d->is_dead) return DIRECTORY;
     if (flags & O_DIRECTORY) {
@@ -62,17 +46,17 @@ int file_disk_open(void *disk, const char *path, int flags) {
     return (int)set_errno(files_open(d->files, path, how));
 }
 
-int file_disk_close(void *disk, int file) {
+static int call_close(void *disk, int file) {
     struct file_disk *d = disk;
     return file == DIRECTORY ? 0 : (int)set_errno(files_close(d->files, file));
 }
 
-int file_disk_mkdir(void *disk, const char *path) {
+static int call_mkdir(void *disk, const char *path) {
     struct file_disk *d = disk;
     return d->is_dead ? 0 : (int)set_errno(files_mkdir(d->files, path));
 }
 
-int file_disk_rename(void *disk, const char *from, const char *to) {
+static int call_rename(void *disk, const char *from, const char *to) {
     struct file_disk *d = disk;
     if (d->is_dead) return 0;
     int result = files_rename(d->files, from, to);
@@ -80,17 +64,17 @@ int file_disk_rename(void *disk, const char *from, const char *to) {
     return (int)set_errno(result);
 }
 
-off_t file_disk_size(void *disk, int file) {
+static off_t call_size(void *disk, int file) {
     struct file_disk *d = disk;
     return d->is_dead ? 0 : (off_t)set_errno(files_size(d->files, file));
 }
 
-ssize_t file_disk_pread(void *disk, int file, void *bytes, size_t size, off_t offset) {
+static ssize_t call_pread(void *disk, int file, void *bytes, size_t size, off_t offset) {
     struct file_disk *d = disk;
     return (ssize_t)set_errno(files_pread(d->files, file, bytes, size, (uint64_t)offset));
 }
 
-ssize_t file_disk_pwrite(void *disk, int file, const void *bytes, size_t size, off_t offset) {
+static ssize_t call_pwrite(void *disk, int file, const void *bytes, size_t size, off_t offset) {
     struct file_disk *d = disk;
     if (d->is_dead) return (ssize_t)size;
     int64_t result = files_pwrite(d->files, file, bytes, size, (uint64_t)offset);
@@ -104,13 +88,13 @@ ssize_t file_disk_pwrite(void *disk, int file, const void *bytes, size_t size, o
     return (ssize_t)result;
 }
 
-int file_disk_truncate(void *disk, int file, off_t size) {
+static int call_truncate(void *disk, int file, off_t size) {
     struct file_disk *d = disk;
     if (d->is_dead || d->is_bare) return 0;
     return (int)set_errno(files_truncate(d->files, file, (uint64_t)size));
 }
 
-int file_disk_sync(void *disk, int file) {
+static int call_sync(void *disk, int file) {
     struct file_disk *d = disk;
     if (d->is_dead) return 0;
     struct files_sync sync;
@@ -118,4 +102,33 @@ int file_disk_sync(void *disk, int file) {
                                   : files_sync_file(d->files, file, &sync);
     if (found > 0) files_complete(d->files, &sync);
     return found < 0 ? (int)set_errno(found) : 0;
+}
+
+static const struct file_disk_calls calls = {.fail = call_fail,
+                                             .open = call_open,
+                                             .close = call_close,
+                                             .mkdir = call_mkdir,
+                                             .rename = call_rename,
+                                             .size = call_size,
+                                             .read = call_pread,
+                                             .write = call_pwrite,
+                                             .truncate = call_truncate,
+                                             .sync = call_sync};
+
+/* ---- the disk ---- */
+
+void file_disk_clear(struct file_disk *d, bool is_bare) {
+    struct files *files = d->files != NULL ? d->files : files_new();
+    files_clear(files);
+    *d = (struct file_disk){.files = files, .calls = &calls, .is_bare = is_bare, .log = 1};
+}
+
+void file_disk_free(struct file_disk *d) { files_free(d->files); }
+
+void file_disk_crash(struct file_disk *d) {
+    bool has_tears = files_has_tears(d->files);
+    d->bad_marks += has_tears && d->is_torn;
+    files_crash(d->files, files_last(d->files), d->current.is_kill || has_tears ? UINT32_MAX : 0);
+    d->current = (struct interruption){0};
+    d->is_dead = false;
 }

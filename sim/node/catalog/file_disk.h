@@ -27,8 +27,26 @@ struct interruption {
     bool is_kill;   /* Only the process ends. */
 };
 
+/* The POSIX calls of the storage code, whose `disk` is a struct file_disk. That code may be in a library,
+ * which imports nothing from the program (own_library.h). */
+struct file_disk_calls {
+    /* Ends the storage code, as exit() would. */
+    void (*fail)(void *disk, const char *what, const char *cause);
+    int (*open)(void *disk, const char *path, int flags);
+    int (*close)(void *disk, int file);
+    int (*mkdir)(void *disk, const char *path);
+    int (*rename)(void *disk, const char *from, const char *to);
+    off_t (*size)(void *disk, int file);
+    ssize_t (*read)(void *disk, int file, void *bytes, size_t size, off_t offset);
+    ssize_t (*write)(void *disk, int file, const void *bytes, size_t size, off_t offset);
+    int (*truncate)(void *disk, int file, off_t size);
+    int (*sync)(void *disk, int file);
+};
+
 struct file_disk {
-    struct files *files; /* NULL until file_disk_clear(). */
+    /* Both are NULL until file_disk_clear(). */
+    struct files *files;
+    const struct file_disk_calls *calls;
     /* The rest is cleared with the files. */
     uint64_t server[32 + 2 * NODE_LOG_MAX]; /* The memory of the storage code. */
     /* With disk=sectors: the files are never truncated, and hold no bytes of commands or snapshots.
@@ -51,7 +69,7 @@ struct file_disk {
     char problem[160];  /* Why the storage code has failed; "" if it has not. */
 };
 
-/* How a node stores its disk. A failure is noted by file_disk_fail(). */
+/* How a node stores its disk. A failure is noted by the call `fail`. */
 struct node_format {
     const char *paths[FILE_DISK_FILES];
     /* Creates the files unless they are loaded, and saves the whole disk. */
@@ -71,19 +89,5 @@ void file_disk_free(struct file_disk *d);
 /* Changes the files as the crash in `current` does. A power loss takes all unsynced writes, or only the planned
  * tears if there are any. */
 void file_disk_crash(struct file_disk *d);
-
-/* ---- the POSIX calls of the storage code, whose `disk` is a struct file_disk ---- */
-
-/* Ends the storage code, as exit() would. */
-void file_disk_fail(void *disk, const char *what, const char *cause);
-int file_disk_open(void *disk, const char *path, int flags);
-int file_disk_close(void *disk, int file);
-int file_disk_mkdir(void *disk, const char *path);
-int file_disk_rename(void *disk, const char *from, const char *to);
-off_t file_disk_size(void *disk, int file);
-ssize_t file_disk_pread(void *disk, int file, void *bytes, size_t size, off_t offset);
-ssize_t file_disk_pwrite(void *disk, int file, const void *bytes, size_t size, off_t offset);
-int file_disk_truncate(void *disk, int file, off_t size);
-int file_disk_sync(void *disk, int file);
 
 #endif

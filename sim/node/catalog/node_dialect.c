@@ -4,7 +4,9 @@
 #include <assert.h>
 #include <string.h>
 
+#include "node/host/host_flags.h"
 #include "node_hosted.h"
+#include "own_library.h"
 
 enum { NODES_MAX = 64 };
 static struct {
@@ -12,6 +14,10 @@ static struct {
     struct node_impl impl;
 } nodes[NODES_MAX];
 static size_t node_count;
+
+const struct dialect_library *dialects_load(struct node_problem *problem) {
+    return own_library_symbol("dialects", "dialects", "raftsim_dialects", problem);
+}
 
 const struct node_impl *node_with_dialects(const struct host_impl *core, const char *name,
                                            struct node_problem *problem) {
@@ -21,7 +27,10 @@ const struct node_impl *node_with_dialects(const struct host_impl *core, const c
         snprintf(problem->text, sizeof problem->text, "there are too many dialects");
         return NULL;
     }
-    const struct host_impl *host = dialects_wrap(core, strchr(name, '+') + 1, problem);
+    const struct dialect_library *dialects = dialects_load(problem);
+    if (dialects == NULL) return NULL;
+    const struct host_impl *host =
+        dialects->wrap(core, strchr(name, '+') + 1, host_container, problem);
     if (host == NULL) return NULL;
     struct node_impl *impl = &nodes[node_count].impl;
     const char *flaw = node_hosted_make(host, impl);

@@ -6,19 +6,28 @@
 #include <stdio.h>
 
 #include "node_pair.h"
+#include "raftsim/host.h"
 
 /* Returns the node "hosted:ID+DIALECT+...", where `core` is that of ID. It stays valid until the
  * program exits. NULL: `problem` has the reason. */
 const struct node_impl *node_with_dialects(const struct host_impl *core, const char *name,
                                            struct node_problem *problem);
 
-/* fuzz/dialects defines the other two. */
+/* Leads from config.impl to the declaration that `wrap` has returned; see host_container(). */
+typedef void *dialects_container(const struct host_config *config);
 
-/* Wraps `core` in the dialects "NAME+NAME+...". The result is never freed. NULL: `problem` has the
- * reason. */
-const struct host_impl *dialects_wrap(const struct host_impl *core, const char *names,
-                                      struct node_problem *problem);
-/* Prints the table of dialects: for each one its name, and then indented lines "KEY: VALUE". */
-void dialects_print(FILE *out);
+/* The library of fuzz/dialects exports this. */
+struct dialect_library {
+    /* Wraps `core` in the dialects "NAME+NAME+...". The result is never freed. NULL: `problem` has the
+     * reason. */
+    const struct host_impl *(*wrap)(const struct host_impl *core, const char *names,
+                                    dialects_container *container, struct node_problem *problem);
+    /* Prints the table of dialects: for each one its name, and then indented lines "KEY: VALUE". */
+    void (*print)(FILE *out);
+};
+extern __attribute__((visibility("default"))) const struct dialect_library raftsim_dialects;
+
+/* NULL: `problem` has the reason. */
+const struct dialect_library *dialects_load(struct node_problem *problem);
 
 #endif

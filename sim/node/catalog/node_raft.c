@@ -366,11 +366,8 @@ static struct node_mark *marks(void) {
 #endif
 
 #ifndef NODE_RAFT
-#define NODE_RAFT node_raft /* Each mutant of the core builds this file under its own name. */
+#define NODE_RAFT node_raft /* Tests also build this file as a library, under other names. */
 #define NODE_RAFT_NAME "raft"
-#endif
-#ifndef NODE_RAFT_RULES /* A mutant has NODE_IS_MUTANT here. */
-#define NODE_RAFT_RULES 0
 #endif
 
 const struct node_impl NODE_RAFT = {
@@ -379,8 +376,7 @@ const struct node_impl NODE_RAFT = {
     .size = sizeof(struct raft),
     .log_max = RAFT_LOG_MAX,
     .supports = NODE_HAS_ALL | NODE_IS_PROMPT | NODE_HEARS_FAILURES | NODE_SURVIVES_TEARS |
-                NODE_HAS_STORE | NODE_REPEATS_READS | NODE_HAS_RECOVERY | NODE_HAS_FORMAT |
-                NODE_RAFT_RULES,
+                NODE_HAS_STORE | NODE_REPEATS_READS | NODE_HAS_RECOVERY | NODE_HAS_FORMAT,
     .start = start,
     .step = step,
     .stop = stop,

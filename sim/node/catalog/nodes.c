@@ -1,64 +1,19 @@
 /* nodes.c - finds implementations by name. */
 #include "nodes.h"
 
-#include <assert.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/common/hash.h"
 #include "build_id.h"
 #include "library.h"
-#include "node_dialect.h"
 #include "node_facts.h"
-#include "node_hosted.h"
 #include "node_mixed.h"
 #include "programs.h"
 
-const struct node_impl *mutant_hosted(const struct mutant *mutant) {
-    static struct node_impl impls[MUTANTS_MAX];
-    static char names[MUTANTS_MAX][sizeof "hosted:MUTANTID"];
-    size_t row = (size_t)(mutant - mutant_table);
-    assert(row < MUTANTS_MAX);
-    if (mutant->host == NULL) return NULL;
-    if (impls[row].name != NULL) return &impls[row];
-    const char *problem = node_hosted_make(mutant->host, &impls[row]);
-    assert(problem == NULL);
-    snprintf(names[row], sizeof names[row], HOSTED_PREFIX "%s", mutant->id);
-    impls[row].name = names[row];
-    return &impls[row];
-}
-
-const char *mutant_name(const struct mutant *mutant) {
-    return mutant->impl != NULL ? mutant->impl->name : mutant_hosted(mutant)->name;
-}
-
-/* Dialects may follow the id. */
-static bool is_hosted_name(const char *name, const struct mutant *mutant) {
-    if (mutant->host == NULL || strncmp(name, HOSTED_PREFIX, strlen(HOSTED_PREFIX)) != 0)
-        return false;
-    const char *id = name + strlen(HOSTED_PREFIX);
-    return strcspn(id, "+") == strlen(mutant->id) &&
-           strncmp(id, mutant->id, strlen(mutant->id)) == 0;
-}
-
-const struct mutant *mutant_find(const char *name) {
-    for (const struct mutant *m = mutant_table; m < mutant_table + mutant_count; m++)
-        if ((m->impl != NULL && strcmp(name, m->impl->name) == 0) || is_hosted_name(name, m))
-            return m;
-    return NULL;
-}
-
 /* Leaves `problem` as it is if there is no such node. */
 static const struct node_impl *find_built_in(const char *name, struct node_problem *problem) {
-    if (strcmp(name, node_raft.name) == 0) return &node_raft;
-    if (strcmp(name, node_naive.name) == 0) return &node_naive;
-    for (const struct mutant *m = mutant_table; m <= mutant_table + mutant_count; m++) {
-        if (!is_hosted_name(name, m)) continue;
-        if (strchr(name, '+') == NULL) return mutant_hosted(m);
-        return node_with_dialects(m->host, name, problem);
-    }
-    const struct mutant *mutant = mutant_find(name);
-    return mutant != NULL ? mutant->impl : NULL;
+    return strcmp(name, node_naive.name) == 0 ? &node_naive : mutant_open(name, problem);
 }
 
 const struct node_impl *node_find(const char *name) {
@@ -134,5 +89,5 @@ const char *node_build_id(const struct node_impl *impl) {
     if (node_has(impl, HAS_TWO_BUILDS)) return hash_builds(impl);
     if (node_facts(impl)->build != NULL) return node_facts(impl)->build;
     const struct mutant *mutant = mutant_find(impl->name);
-    return mutant != NULL ? mutant->build : build_id;
+    return mutant != NULL ? mutant_build_id(mutant) : build_id;
 }

@@ -9,7 +9,9 @@
 
 static struct file_disk *current;
 
-static void stop(const char *what, const char *cause) { file_disk_fail(current, what, cause); }
+static void stop(const char *what, const char *cause) {
+    current->calls->fail(current, what, cause);
+}
 
 static_assert((int)RAFT_SECTOR == (int)FILE_DISK_SECTOR, "the sectors are those of the simulator");
 static_assert((int)RAFT_STORAGE_FILES == (int)FILE_DISK_FILES, "the files are the same");
@@ -28,20 +30,24 @@ static ssize_t write_and_note(void *disk, int file, const void *bytes, size_t si
         current->log = file == f->files[1] ? 1 : 2;
         current->newest = (uint32_t)(offset / RAFT_SECTOR);
     }
-    return file_disk_pwrite(disk, file, bytes, size, offset);
+    return current->calls->write(disk, file, bytes, size, offset);
 }
 
-static const struct storage_calls calls = {.fail = file_disk_fail,
-                                           .open = file_disk_open,
-                                           .close = file_disk_close,
-                                           .mkdir = file_disk_mkdir,
-                                           .rename = file_disk_rename,
-                                           .size = file_disk_size,
-                                           .read = file_disk_pread,
-                                           .write = write_and_note,
-                                           .truncate = file_disk_truncate,
-                                           .sync = file_disk_sync,
-                                           .sync_data = file_disk_sync};
+static const struct storage_calls *convert_calls(const struct file_disk_calls *c) {
+    static struct storage_calls calls;
+    calls = (struct storage_calls){.fail = c->fail,
+                                   .open = c->open,
+                                   .close = c->close,
+                                   .mkdir = c->mkdir,
+                                   .rename = c->rename,
+                                   .size = c->size,
+                                   .read = c->read,
+                                   .write = write_and_note,
+                                   .truncate = c->truncate,
+                                   .sync = c->sync,
+                                   .sync_data = c->sync};
+    return &calls;
+}
 
 /* ---- the bytes of commands and snapshots ---- */
 
@@ -121,7 +127,7 @@ static void become_server(node_id self, const struct disk *disk, raft_index from
 static struct storage_files *enter(struct file_disk *d) {
     current = d;
     struct storage_files *f = &server()->files;
-    f->calls = &calls;
+    f->calls = convert_calls(d->calls);
     f->context = d;
     f->directory = "data";
     f->raft = &raft;
@@ -176,8 +182,8 @@ static void load(struct file_disk *d, struct disk *disk) {
     static struct raft_stored stored;
     struct storage_files *f = enter(d);
     uint8_t *bytes[RAFT_STORAGE_FILES];
-    for (int i = 0; i < RAFT_STORAGE_FILES; i++) file_disk_close(d, f->files[i]);
-    d->is_loaded = d->has_started || file_disk_open(d, f->directory, O_DIRECTORY) >= 0;
+    for (int i = 0; i < RAFT_STORAGE_FILES; i++) d->calls->close(d, f->files[i]);
+    d->is_loaded = d->has_started || d->calls->open(d, f->directory, O_DIRECTORY) >= 0;
     if (!d->is_loaded) return;
     enum raft_storage_state state = storage_files_load(f, &stored, bytes);
     if (state == RAFT_STORAGE_LOST) stop(f->directory, "term and vote are lost");

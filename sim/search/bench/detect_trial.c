@@ -79,8 +79,7 @@ static void run_in_child(void *context) {
     const struct detect_trial *t = context;
     check_set enabled = t->experiment->campaign.enabled;
     if (t->oracle == ORACLE_CLIENT) enabled &= CHECK_OF_CLIENTS;
-    if (!detect_experiment_is_hosted(t->experiment) && !sees_internals(t))
-        enabled &= ~check_bit(CHECK_CONTRACT);
+    if (!t->experiment->is_hosted && !sees_internals(t)) enabled &= ~check_bit(CHECK_CONTRACT);
     struct simulator s;
     supervisor_simulator_new(&s, t->experiment->campaign.impl, enabled, &t->shared->place);
     if (t->experiment->method == METHOD_EXPLORE) run_searches(t, &s, &t->shared->sample);

@@ -20,15 +20,12 @@ bool method_find(const char *name, uint32_t *out);
 
 struct detect_experiment {
     const struct mutant *mutant; /* The row of mutant_table that the campaign's node comes from. */
+    bool is_hosted;              /* The node is that of its hosted_name. */
     uint32_t method;
     /* Supplies the node and, in `seconds`, the budget of a trial. Only profiles use seeds; `explore`
      * uses the smallest allowed number of nodes. */
     struct campaign campaign;
 };
-
-static inline bool detect_experiment_is_hosted(const struct detect_experiment *experiment) {
-    return experiment->campaign.impl != experiment->mutant->impl;
-}
 
 /* What counts as a detection. */
 enum detect_oracle {

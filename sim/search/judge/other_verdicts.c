@@ -57,7 +57,7 @@ void verdict_add_detection(struct verdict *v, const struct detection *d) {
         const struct mutant *mutant = d->rows[row].mutant;
         struct detect_summary s;
         detect_summarize(d, row, ORACLE_ANY, &s);
-        if (mutant->impl == &node_raft) is_false |= s.detected > 0;
+        if (mutant_is_correct(mutant)) is_false |= s.detected > 0;
         else is_missed |= !is_always_found(d, mutant);
     }
     if (interrupt_signal) verdict_add_abort(v, "detect");

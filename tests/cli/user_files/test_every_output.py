@@ -18,7 +18,8 @@ SLOWER = "run --node ./slow_leader.so --base ./template.so --seeds 1..400 --step
 FUZZER = r"""mkdir -p bin/fuzz && cp "$RAFTSIM" bin && echo '#!/bin/sh' | tee bin/fuzz/fuzz_cluster >bin/fuzz/fuzz_actions
 echo 'for word; do case $word in -artifact_prefix=*) to=${word#*=}crash-1 ;; esac; done
 [ -e "$1/bad" ] && cp "$1/bad" "$to" && echo "Test unit written to $to" && exit 77; exit 0' >>bin/fuzz/fuzz_actions
-chmod +x bin/fuzz/* && mkdir -p corpus/actions && grep -v ^expect fails.scn >corpus/actions/bad"""
+chmod +x bin/fuzz/* && ln -sf "${RAFTSIM%/*}/fuzz/mutants" bin
+mkdir -p corpus/actions && grep -v ^expect fails.scn >corpus/actions/bad"""
 FUZZES = "fuzz --node hosted:P07 --time 20s -j 1 corpus"
 
 

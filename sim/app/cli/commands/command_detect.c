@@ -4,6 +4,7 @@
 #include "app/output/detect_table.h"
 #include "app/output/results.h"
 #include "base/os/interrupt.h"
+#include "base/os/terminal/output.h"
 #include "base/os/terminal/progress_line.h"
 #include "commands.h"
 #include "search/judge/other_verdicts.h"
@@ -11,29 +12,36 @@
 
 /* ---- the rows ---- */
 
-/* The model checker needs the checkpoints of node.h. */
-static uint32_t add_rows(const struct options *o, const struct mutant *mutant,
-                         struct detect_experiment *rows, uint32_t count) {
+/* The model checker needs the checkpoints of node.h. Returns false after an error message. */
+static bool add_rows(const struct options *o, const struct mutant *mutant,
+                     struct detect_experiment *rows, uint32_t *count) {
     for (uint32_t method = 0; method < METHOD_COUNT; method++) {
         if (!(o->methods >> method & 1)) continue;
-        if (method == METHOD_EXPLORE && mutant->impl == NULL) continue;
-        struct detect_experiment *row = &rows[count++];
+        if (method == METHOD_EXPLORE && mutant->stepped_name == NULL) continue;
         bool prefers_hosted = method != METHOD_EXPLORE && !o->is_node_h;
-        bool is_hosted = mutant->impl == NULL || (prefers_hosted && mutant_hosted(mutant) != NULL);
-        *row = (struct detect_experiment){
-            .mutant = mutant, .method = method, .campaign = o->common.campaign};
-        campaign_set_node(&row->campaign, is_hosted ? mutant_hosted(mutant) : mutant->impl);
+        bool is_hosted =
+            mutant->stepped_name == NULL || (prefers_hosted && mutant->hosted_name != NULL);
+        struct node_problem problem;
+        const struct node_impl *impl =
+            mutant_open(is_hosted ? mutant->hosted_name : mutant->stepped_name, &problem);
+        if (impl == NULL) return output_fail("%s", problem.text);
+        struct detect_experiment *row = &rows[(*count)++];
+        *row = (struct detect_experiment){.mutant = mutant,
+                                          .is_hosted = is_hosted,
+                                          .method = method,
+                                          .campaign = o->common.campaign};
+        campaign_set_node(&row->campaign, impl);
         if (method < PROFILE_COUNT) row->campaign.request.profile = (enum profile)method;
     }
-    return count;
+    return true;
 }
 
 /* Without names, all mutants take part, and the correct node, in which no check may fire. */
-static uint32_t make_rows(const struct options *o, struct detect_experiment *rows) {
-    uint32_t count = 0;
+static bool make_rows(const struct options *o, struct detect_experiment *rows, uint32_t *count) {
     for (size_t i = 0; i <= mutant_count; i++)
-        if (!o->has_mutants || o->mutants[i]) count = add_rows(o, &mutant_table[i], rows, count);
-    return count;
+        if ((!o->has_mutants || o->mutants[i]) && !add_rows(o, &mutant_table[i], rows, count))
+            return false;
+    return true;
 }
 
 /* ---- progress ---- */
@@ -131,8 +139,7 @@ enum exit_code command_detect(const struct options *o) {
                           .samples = samples};
     enum exit_code code = EXIT_INTERNAL;
     if (rows != NULL && samples != NULL) {
-        d.row_count = make_rows(o, rows);
-        code = run_benchmark(o, &d);
+        code = make_rows(o, rows, &d.row_count) ? run_benchmark(o, &d) : EXIT_USAGE;
     } else {
         fprintf(stderr, "raftsim: cannot allocate the results: out of memory\n");
     }

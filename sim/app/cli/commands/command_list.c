@@ -12,6 +12,7 @@
 #include "base/common/exemption.h"
 #include "base/common/setting.h"
 #include "base/os/path.h"
+#include "base/os/terminal/output.h"
 #include "check/rules/observables.h"
 #include "commands.h"
 #include "node/catalog/declared_options.h"
@@ -91,11 +92,9 @@ static void list_nodes(void) {
     printf("%-14s %s\n", node_naive.name, "a second built-in Raft, simple and slow");
     for (size_t i = 0; i < mutant_count; i++)
         printf("%-14s %s\n", mutant_name(&mutant_table[i]), mutant_table[i].title);
-    for (size_t i = 0; i <= mutant_count; i++) {
-        const struct node_impl *hosted = mutant_hosted(&mutant_table[i]);
-        if (hosted != NULL && mutant_table[i].impl != NULL)
-            printf("%-14s %s as a node of host.h\n", hosted->name, mutant_table[i].impl->name);
-    }
+    for (const struct mutant *m = mutant_table; m <= mutant_table + mutant_count; m++)
+        if (m->hosted_name != NULL && m->stepped_name != NULL)
+            printf("%-14s %s as a node of host.h\n", m->hosted_name, m->stepped_name);
 }
 
 static void list_machines(void) {
@@ -110,7 +109,16 @@ static void list_mutants(void) {
                mutant_table[i].title);
 }
 
-static void list_dialects(void) { dialects_print(stdout); }
+static enum exit_code list_dialects(void) {
+    struct node_problem problem;
+    const struct dialect_library *dialects = dialects_load(&problem);
+    if (dialects == NULL) {
+        output_remark("%s", problem.text);
+        return EXIT_USAGE;
+    }
+    dialects->print(stdout);
+    return EXIT_PASSED;
+}
 
 static void list_profiles(void) {
     for (int i = 0; i < PROFILE_COUNT; i++)
@@ -299,12 +307,12 @@ static const struct topic topics[] = {
 };
 enum { TOPIC_COUNT = sizeof topics / sizeof topics[0] };
 
-/* The help omits these: the keys of the JSON summary, the files that sim/app/manual/meson.build generates,
- * and the dialects, which test raftsim itself. */
+/* The help omits these: the keys of the JSON summary, and the files that sim/app/manual/meson.build
+ * generates. It also omits the dialects, which test raftsim itself. */
 static const struct topic unlisted[] = {
     {"sometimes", list_coverage_keys}, {"manual", list_manual},
     {"completions-bash", list_bash},   {"completions-zsh", list_zsh},
-    {"completions-fish", list_fish},   {"dialects", list_dialects},
+    {"completions-fish", list_fish},
 };
 enum { UNLISTED_COUNT = sizeof unlisted / sizeof unlisted[0] };
 
@@ -323,6 +331,7 @@ enum exit_code command_list(const struct options *o) {
         fputs("raftsim: --node applies only to 'raftsim list options'\n", stderr);
         return EXIT_USAGE;
     }
+    if (o->file != NULL && strcmp(o->file, "dialects") == 0) return list_dialects();
     for (size_t i = 0; o->file == NULL && i < TOPIC_COUNT; i++) {
         printf("%s%s:\n", i > 0 ? "\n" : "", topics[i].name);
         topics[i].list();

@@ -197,9 +197,10 @@ static bool is_comparable(const struct node_impl *impl, const char *check) {
     enum check_id id;
     if (check == NULL || !check_find(check, &id)) return false;
     if (pair != NULL && (id == CHECK_CONTRACT || (CHECK_OF_MACHINES >> id & 1))) return false;
-    for (size_t i = 0; i < mutant_count; i++)
-        if (mutant_table[i].impl == (pair != NULL ? pair->node : impl)) return true;
-    return false;
+    const struct node_impl *node = pair != NULL ? pair->node : impl;
+    const struct mutant *mutant = mutant_find(node->name);
+    return mutant != NULL && mutant->stepped_name != NULL &&
+           node_find(mutant->stepped_name) == node;
 }
 
 enum { RUNS_MAX = 4 };

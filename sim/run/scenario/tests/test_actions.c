@@ -235,8 +235,8 @@ Test(actions, of_the_naive_node) {
 Test(slow, actions_of_the_mutants) {
     for (size_t i = 0; i < mutant_count; i++) {
         static struct pair pair;
-        if (mutant_table[i].impl == NULL) continue;
-        open_pair(&pair, mutant_table[i].impl);
+        if (mutant_table[i].stepped_name == NULL) continue;
+        open_pair(&pair, node_find(mutant_table[i].stepped_name));
         for (uint64_t seed = 1; seed <= 50; seed++) run_both(&pair, PROFILE_SWARM, seed, 300);
         close_pair(&pair);
     }

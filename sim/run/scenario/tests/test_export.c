@@ -182,8 +182,8 @@ Test(export, later_jumps_do_not_change_the_start, .fini = close_both) {
 Test(slow, exported_violations_fire_again) {
     for (size_t i = 0; i < mutant_count; i++) {
         uint32_t found = 0;
-        if (mutant_table[i].impl == NULL) continue;
-        open_both(mutant_table[i].impl);
+        if (mutant_table[i].stepped_name == NULL) continue;
+        open_both(node_find(mutant_table[i].stepped_name));
         for (uint64_t seed = 1; seed <= 200 && found < 5; seed++) {
             struct scenario s;
             struct run_result result;

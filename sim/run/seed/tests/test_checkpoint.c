@@ -193,10 +193,11 @@ Test(checkpoint, goes_on_as_before, .timeout = 280) {
 Test(slow, checkpoints_of_the_mutants, .timeout = 280) {
     struct tally t = {0};
     for (size_t i = 0; i < mutant_count; i++) {
-        if (mutant_table[i].impl == NULL) continue;
-        if (strcmp(mutant_table[i].impl->name, "mutant:R17") == 0) continue;
-        if (mutant_table[i].impl->supports & NODE_NEEDS_SECTORS) continue;
-        open_simulators(mutant_table[i].impl);
+        const char *name = mutant_table[i].stepped_name;
+        if (name == NULL || strcmp(name, "mutant:R17") == 0) continue;
+        const struct node_impl *mutant = node_find(name);
+        if (mutant->supports & NODE_NEEDS_SECTORS) continue;
+        open_simulators(mutant);
         for (uint64_t seed = 1; seed <= 60; seed++) check_seed(PROFILE_SWARM, seed, 7, &t);
         close_simulators();
     }

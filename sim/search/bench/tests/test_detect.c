@@ -18,9 +18,7 @@ static void step_abort(void *node, const struct node_event *event, struct node_e
 }
 
 static struct detect_experiment experiment_of(const struct node_impl *impl, uint32_t method) {
-    static struct mutant mutants[2];
-    struct mutant *mutant = &mutants[impl == &node_raft];
-    mutant->impl = impl;
+    const struct mutant *mutant = &mutant_table[impl == &node_raft ? mutant_count : 0];
     return (struct detect_experiment){.mutant = mutant,
                                       .method = method,
                                       .campaign = {.impl = impl,

@@ -1,0 +1,26 @@
+/* own_library.c - finds a library beside the program, and asks the dynamic linker for it. */
+#include "own_library.h"
+
+#include <dlfcn.h>
+#include <stdio.h>
+
+#include "base/os/executable.h"
+#include "base/os/os_error.h"
+
+const void *own_library_symbol(const char *directory, const char *name, const char *symbol,
+                               struct node_problem *problem) {
+    char file[NAME_MAX], path[PATH_MAX];
+    snprintf(file, sizeof file, "%s/%s.so", directory, name);
+    if (!executable_find_part(path, file)) {
+        snprintf(problem->text, sizeof problem->text,
+                 "cannot load %s: %s; build or install raftsim again", os_error.operation,
+                 os_error_cause(&os_error));
+        return NULL;
+    }
+    void *library = dlopen(path, RTLD_NOW | RTLD_LOCAL);
+    const void *address = library != NULL ? dlsym(library, symbol) : NULL;
+    if (address == NULL)
+        snprintf(problem->text, sizeof problem->text,
+                 "cannot load %s; build or install raftsim again", dlerror());
+    return address;
+}
