@@ -12,6 +12,10 @@ simulate three.scn
 for word in 1/3 3/3 'a b' 'c"' 'd e' n1,n2,n3 -j2 '{x:1};{x:2};{x:3}' 7 'k{v=1}' second; do has simulated "<$word>"; done
 lacks simulated '<2/3>'
 
+printf '%s\n' "server = ./probe words '>a' \\\$B" '  size=1 [a]' 'client = ./probe wait' 'election-timeout = 500 ms' >test.server
+simulate wait.scn
+for word in '>a' \$B size=1 '[a]'; do has simulated "<$word>"; done
+
 echo 'id {id} {other}' >pattern
 describe './probe cat /etc/a /etc/b' '[files]' '/etc/a = pattern' '[templates]' '/etc/b = pattern'
 simulate wait.scn
@@ -58,6 +62,19 @@ A=1|||line 1: the command names no program
 ./probe|voters = 0||line 4: expected a number from 1 to 63
 ./probe|[n64]||line 4: expected [options]
 ./probe|[options]|size = 1|line 5: expected 2 to 8 numbers
+./probe|[options]|size = 10,000 4|line 5: '10,000 4' has a comma between digits
+./probe|[options]|size = 10 000 4|line 5: '10 000 4' has a number with a leading zero
+./probe|setup = ./probe|  requires = no-crashes|line 5: 'requires = no-crashes' is indented
+./probe|setup = ./probe|  requires=no-crashes|would continue the value of 'setup'
+./probe|setup = ./probe|  requires: no-crashes|would continue the value of 'setup'
+./probe|setup = ./probe|  require = no-crashes|would continue the value of 'setup'
+./probe|setup = ./probe|  [options]|line 5: '[options]' is indented
+./probe|setup = ./probe \|  words|line 4: remove the final backslash
+./probe >log|||line 1: no shell runs the command, so the program would get '>log'
+./probe 2>&1|||the program would get '2>&1'
+./probe --home=$HOME|||the program would get '$HOME'
+./probe|own-operations = compact # rarely||line 4: '# rarely' is part of the value of 'own-operations'
+./probe|own-operations = compact ; rarely||line 4: ';' is no name
 ./probe|[files]|/a = absent|line 5: cannot read absent
 ./probe|[templates]|/a = probe|line 5: a template is less than 64 KiB of text
 END

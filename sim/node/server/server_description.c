@@ -1,5 +1,6 @@
 #include "server_description.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <libgen.h>
 #include <stdio.h>
@@ -104,6 +105,44 @@ static bool is_section(const char *name) {
            (name[0] == 'n' && name[1] != '0' && is_number(name + 1, 1, HOST_NODE_MAX, &node));
 }
 
+static const char *const main_keys[] = {
+    "server",         "client",        "setup",    "election-timeout", "operations",
+    "own-operations", "requires",      "allows",   "voters",           "processors",
+    "nodes",          "restart-after", "messages", "absent-calls",     NULL};
+
+/* Returns the key of the main part that differs least from the word, and by at most so many letters; or NULL. */
+static const char *find_main_key(const char *word, uint32_t most) {
+    const char *found = NULL;
+    for (const char *const *key = main_keys; *key != NULL; key++) {
+        const uint32_t distance = spelling_distance(word, strlen(word), *key, strlen(*key));
+        if (distance > most) continue;
+        most = distance;
+        found = *key;
+    }
+    return found;
+}
+
+static bool has_command(const struct description_entry *e) {
+    return strcmp(e->section, "options") != 0 &&
+           (strcmp(e->key, "server") == 0 || strcmp(e->key, "client") == 0 ||
+            strcmp(e->key, "setup") == 0);
+}
+
+/* True if an indented line would also be a section or an entry. Only a command has words such as a=1. */
+static bool stands_alone(const char *line, const struct description_entry *above) {
+    char word[40];
+    const size_t length = strcspn(line, BLANKS "=:");
+    const char *after = line + length, *sign = after + strspn(after, BLANKS);
+    snprintf(word, sizeof word, "%.*s", (int)length, line);
+    if (line[0] == '[' && strchr(line, ']') != NULL) {
+        snprintf(word, sizeof word, "%.*s", (int)strcspn(line + 1, "]"), line + 1);
+        return is_section(word) || !has_command(above);
+    }
+    const bool is_key = find_main_key(word, 0) != NULL;
+    if (*sign == ':') return is_key && strspn(sign + 1, BLANKS) > 0;
+    return *sign == '=' && (is_key || sign > after || !has_command(above));
+}
+
 /* An indented line continues a value, and is moved to its end. */
 static bool split_entries(struct server_description *d, size_t size, struct text *problem) {
     const char *section = "";
@@ -115,7 +154,17 @@ static bool split_entries(struct server_description *d, size_t size, struct text
         char *line = text_trim(whole);
         const size_t length = strlen(line);
         if (length == 0 || line[0] == '#') continue;
+        if (line[length - 1] == '\\' && (length == 1 || line[length - 2] != '\\'))
+            return description_fail(
+                problem, number, "remove the final backslash; an indented line continues a value");
         if (line != whole && value != NULL) {
+            const struct description_entry *above = &d->entries[d->entry_count - 1];
+            if (stands_alone(line, above))
+                return description_fail(
+                    problem, number,
+                    "'%.60s' is indented, so it would continue the value of '%.60s'; remove the "
+                    "indentation, or move it to the end of the line above",
+                    line, above->key);
             memmove(stpcpy(value + strlen(value), " "), line, length + 1);
         } else if (line[0] == '[' && line[length - 1] == ']') {
             line[length - 1] = 0;
@@ -139,39 +188,40 @@ static bool split_entries(struct server_description *d, size_t size, struct text
     return true;
 }
 
-/* A command may have a word that begins with #, so this is no error. */
-static void warn_of_comment(const struct description_entry *e) {
-    char quote = 0;
+/* True at a word for which a shell would redirect, join commands or expand a variable. */
+static bool is_for_shell(const char *at) {
+    if (at[0] == '=' || at[0] == ':') return at[1] == '$' && isupper((unsigned char)at[2]);
+    if (strchr(BLANKS, at[0]) == NULL || at[1] == 0) return false;
+    return strchr("<>|&;`", at[1]) != NULL || strncmp(at + 1, "2>", 2) == 0 ||
+           (at[1] == '$' && (isupper((unsigned char)at[2]) || at[2] == '('));
+}
+
+/* Looks at the words outside quotes and placeholders. A command or a server's text may have a word that begins with #, so
+ * that is no error there. */
+static bool check_words(const struct description_entry *e, struct text *problem) {
+    static const char comment[] = "line %u: '%.60s' is part of the value of '%.60s', because a "
+                                  "comment needs a line of its own";
+    char closing = 0;
     for (const char *at = e->value; *at != 0; at++) {
-        if (*at == quote) quote = 0;
-        else if (quote == 0 && (*at == '"' || *at == '\'')) quote = *at;
-        if (quote != 0 || strchr(BLANKS, at[0]) == NULL || at[1] != '#') continue;
-        warning_print("description",
-                      "line %u: '%.60s' is part of the value of '%.60s', because a comment needs a "
-                      "line of its own",
-                      e->line, at + 1, e->key);
-        return;
+        if (*at == '\\' && at[1] != 0 && closing != '\'') at++;
+        else if (closing != 0) closing = *at == closing ? 0 : closing;
+        else if (*at == '"' || *at == '\'' || *at == '{') closing = *at == '{' ? '}' : *at;
+        else if (strchr(BLANKS, at[0]) != NULL && at[1] == '#') {
+            const bool is_text = has_command(e) || strcmp(e->key, "restart-after") == 0;
+            if (is_text) warning_print("description", comment, e->line, at + 1, e->key);
+            else text_add(problem, comment, e->line, at + 1, e->key);
+            return is_text;
+        } else if (has_command(e) && is_for_shell(at)) {
+            return description_fail(problem, e->line,
+                                    "no shell runs the command, so the program would get '%.*s' as "
+                                    "it is; remove it, or put it in quotes if that is meant",
+                                    (int)strcspn(at + 1, BLANKS), at + 1);
+        }
     }
+    return true;
 }
 
 /* ---- the keys ---- */
-
-static const char *const main_keys[] = {
-    "server",         "client",        "setup",    "election-timeout", "operations",
-    "own-operations", "requires",      "allows",   "voters",           "processors",
-    "nodes",          "restart-after", "messages", "absent-calls",     NULL};
-
-/* Returns the key of the main part that differs least from the word, and by at most so many letters; or NULL. */
-static const char *find_main_key(const char *word, uint32_t most) {
-    const char *found = NULL;
-    for (const char *const *key = main_keys; *key != NULL; key++) {
-        const uint32_t distance = spelling_distance(word, strlen(word), *key, strlen(*key));
-        if (distance > most) continue;
-        most = distance;
-        found = *key;
-    }
-    return found;
-}
 
 /* A line that is added at the end of the file falls under its last section. */
 static bool fail_in_section(const struct description_entry *e, const char *expected,
@@ -268,6 +318,22 @@ static bool read_restart(const struct description_entry *e, struct server_descri
     return true;
 }
 
+/* Neither 10,000 nor 10 000 nor 1,5 may become two numbers. */
+static bool check_digits(const struct description_entry *e, struct text *problem) {
+    for (const char *at = e->value; *at != 0; at++) {
+        const bool has_comma =
+            isdigit((unsigned char)at[0]) && at[1] == ',' && isdigit((unsigned char)at[2]);
+        const bool has_zero =
+            strchr(BLANKS, at[0]) != NULL && at[1] == '0' && isdigit((unsigned char)at[2]);
+        if (has_comma || has_zero)
+            return description_fail(
+                problem, e->line,
+                "'%.60s' has %s; write whole numbers such as 10000, with blanks between them",
+                e->value, has_comma ? "a comma between digits" : "a number with a leading zero");
+    }
+    return true;
+}
+
 static bool read_option(const struct description_entry *e, struct host_impl *impl,
                         struct text *problem) {
     struct host_option *option = impl->options;
@@ -275,6 +341,7 @@ static bool read_option(const struct description_entry *e, struct host_impl *imp
     if (option == impl->options + HOST_OPTIONS_MAX || strlen(e->key) >= sizeof option->name)
         return description_fail(problem, e->line, "there may be %d options, with names of %d bytes",
                                 HOST_OPTIONS_MAX, HOST_OPTION_NAME_SIZE - 1);
+    if (!check_digits(e, problem)) return false;
     stpcpy(option->name, e->key);
     impl->capabilities |= HOST_OPTIONS;
     char word[40];
@@ -297,6 +364,8 @@ static bool read_calls(const struct description_entry *e, struct host_impl *impl
             return description_fail(problem, e->line,
                                     "there may be %d operations, with names of %d bytes",
                                     HOST_KV_CALLS_MAX, HOST_OPTION_NAME_SIZE - 1);
+        if (!isalnum((unsigned char)word[0]) || strpbrk(word, "\"';") != NULL)
+            return description_fail(problem, e->line, "'%s' is no name such as compact", word);
         for (const struct named_bit *row = operations; row->name != NULL; row++)
             if (strcmp(row->name, word) == 0)
                 return description_fail(problem, e->line, "'%s' belongs under operations", word);
@@ -326,8 +395,7 @@ static bool read_entry(struct server_description *d, const struct description_en
         return (key[0] == '/' && key[strlen(key) - 1] != '/') ||
                fail_in_section(e, "expected an absolute path, without a final slash, before '='",
                                problem);
-    if (strcmp(key, "server") == 0 || strcmp(key, "client") == 0 || strcmp(key, "setup") == 0)
-        return true;
+    if (has_command(e)) return true;
     if (e->section[0] != 0)
         return fail_in_section(e, "a node's section has only server, client and setup", problem);
     if (strcmp(key, "election-timeout") == 0) return read_timeout(e, &d->impl, problem);
@@ -373,9 +441,9 @@ bool description_read(const char *path, struct server_description *out, struct t
     if (!read_text(path, out, problem)) return false;
     out->operations = HOST_KV_PUT | HOST_KV_GET;
     out->processors = 1;
-    for (uint32_t i = 0; i < out->entry_count; i++) warn_of_comment(&out->entries[i]);
     for (uint32_t i = 0; i < out->entry_count; i++)
-        if (!read_entry(out, &out->entries[i], problem)) return false;
+        if (!check_words(&out->entries[i], problem) || !read_entry(out, &out->entries[i], problem))
+            return false;
     for (size_t i = 0; i < sizeof required / sizeof required[0]; i++)
         if (find_in(out, "", required[i]) == NULL)
             return description_fail(problem, 0, "it lacks the line '%s = ...'", required[i]);
