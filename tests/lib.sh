@@ -269,5 +269,5 @@ check_pages() { "$root/tests/docs/docs.sh" "$raftsim" "$1" || fail "tests/docs/d
 passes_cookbook() {
     mkdir -p "$work/cookbook"
     (cd "$work/cookbook" && awk '/^## / { is_in = $2 == "Cookbook" } /^```/ { file = $2; next } is_in && file { print >file }' "$root/scenarios/README.md")
-    expect 0 '8 passed, 0 failed' replay --node "$1" -j 1 "$work/cookbook"
+    expect 0 '10 passed, 0 failed' replay --node "$1" -j 1 "$work/cookbook"
 }

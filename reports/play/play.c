@@ -386,7 +386,7 @@ static void say_statement(struct play *p, const struct scenario *s,
 
 static const char *kind_of(const struct statement *s) {
     if (s->form == FORM_NONE && s->clause == CLAUSE_PLAIN) return "none";
-    if (s->clause == CLAUSE_EXPECT || s->clause == CLAUSE_REFUTE) return "expect";
+    if (s->clause == CLAUSE_EXPECT) return "expect";
     return grammar_table[s->form].kind == KIND_HEAD ? "head" : "action";
 }
 

@@ -131,6 +131,19 @@ Test(play, ends_with_a_violation) {
     play_close(&play);
 }
 
+/* Goal: a typed line has the whole language, and its `all` leaves out the lines that it replaces. */
+Test(play, takes_lists_and_negations) {
+    open_text("cluster 3\nelect n1\npropose n1 \"later\"\n");
+    play_go(&play, 2);
+    cr_assert(!play_take(&play, "expect acknowledged all"));
+    cr_assert(play_take(&play, "propose leader \"x=1\"..\"x=3\""));
+    cr_assert(play_take(&play, "run until applied {n2 n3} has all"));
+    cr_assert(play_take(&play, "crash n1 kill"));
+    cr_assert(play_take(&play, "run until not no leader"));
+    expect_answer(play_text, "run until not no leader within 10s\n");
+    play_close(&play);
+}
+
 /* Goal: nodes may have different implementations. Method: n3 alone has the bug of mutant P01. */
 Test(play, knows_mixed_clusters) {
     open_text("cluster 3\nnode n3 mutant:P01\nmode manual\ntimeout n1\ndeliver n1 -> n2\n"

@@ -26,6 +26,15 @@ bool parse_range(const char *text, uint64_t max, uint64_t *first, uint64_t *last
     return end != NULL && *end == 0 && *first <= *last;
 }
 
+/* Returns the unit that is the next word, or NULL. */
+static const struct unit *find_unit(const char *at, const struct unit *units) {
+    size_t length = 0;
+    while (isalnum((unsigned char)at[length]) || at[length] == '%') length++;
+    for (const struct unit *unit = units; unit->name != NULL; unit++)
+        if (strlen(unit->name) == length && memcmp(unit->name, at, length) == 0) return unit;
+    return NULL;
+}
+
 const char *parse_quantity(const char *text, const struct unit *units, uint64_t max,
                            uint64_t *out) {
     enum { SCALE_MAX = 1000000000 }; /* Nine decimals times a factor fit into 64 bits. */
@@ -35,17 +44,16 @@ const char *parse_quantity(const char *text, const struct unit *units, uint64_t 
     if (at[0] == '.' && isdigit((unsigned char)at[1]))
         for (at++; isdigit((unsigned char)*at) && scale < SCALE_MAX; at++, scale *= 10)
             fraction = fraction * 10 + (uint64_t)(*at - '0');
-    size_t length = 0;
-    while (isalnum((unsigned char)at[length]) || at[length] == '%') length++;
-    for (const struct unit *unit = units; unit->name != NULL; unit++) {
-        if (strlen(unit->name) != length || memcmp(unit->name, at, length) != 0) continue;
-        fraction *= unit->factor;
-        if (fraction % scale != 0 || whole > max / unit->factor) return NULL;
-        if (fraction / scale > max - whole * unit->factor) return NULL;
-        *out = whole * unit->factor + fraction / scale;
-        return at + length;
-    }
-    return NULL;
+    const char *next_word = at + strspn(at, " \t");
+    const struct unit *unit = find_unit(next_word, units);
+    if (unit != NULL && unit->name[0] != 0) at = next_word;
+    else unit = find_unit(at, units);
+    if (unit == NULL) return NULL;
+    fraction *= unit->factor;
+    if (fraction % scale != 0 || whole > max / unit->factor) return NULL;
+    if (fraction / scale > max - whole * unit->factor) return NULL;
+    *out = whole * unit->factor + fraction / scale;
+    return at + strlen(unit->name);
 }
 
 bool parse_duration(const char *text, uint32_t *seconds) {

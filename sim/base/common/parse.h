@@ -19,7 +19,7 @@ struct unit {
     uint32_t factor; /* The size of the unit in base units. */
 };
 
-/* Like parse_number(), for a number with one of the units, such as "20ms" or "1.5s". The result and
+/* Like parse_number(), for a number with one of the units, such as "20ms" or "1.5 s". The result and
  * `max` are in base units. Nothing is rounded: a fraction of a base unit is an error. */
 const char *parse_quantity(const char *text, const struct unit *units, uint64_t max, uint64_t *out);
 

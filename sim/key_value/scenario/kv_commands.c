@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "key_value/requests/kv_state.h"
+#include "kv_statement.h"
 #include "run/scenario/player_alias.h"
 
 bool kv_commands_translates(const struct cluster *c, const struct statement *s) {
@@ -63,8 +64,8 @@ static bool has_copy(const struct cluster *c, node_id id, const struct kv_operat
 static node_id find_lacking(const struct player *p, const struct statement *s,
                             const struct kv_operation **write) {
     const struct cluster *c = p->simulator->cluster;
-    for (uint32_t i = 0; i < s->item_count; i++) {
-        *write = find(p, scenario_items(p->scenario, s)[i].name);
+    for (uint32_t i = 0; s->node != 0 && i < statement_command_count(s); i++) {
+        *write = find(p, scenario_command(p->scenario, s, i));
         if (!has_copy(c, s->node, *write)) return s->node;
     }
     if (s->form != FORM_CONVERGED || c->kv->last_write == 0) return 0;
@@ -96,32 +97,33 @@ static bool is_committed(const struct kv_history *h, const struct kv_operation *
     return false;
 }
 
-/* A node that answers at once is asked for one key after the other. */
-static void poll_once(struct player *p, const struct statement *written) {
+/* A node that answers at once is asked for one key after the other. Returns false if a write is still
+ * missing. */
+static bool poll_once(struct player *p, const struct statement *written) {
     const struct cluster *c = p->simulator->cluster;
     const uint64_t steps = c->steps;
     struct statement s = *written;
-    if (!node_has_kv(c->impl, KV_LOCAL_GET) || !kv_commands_translates(c, &s) ||
-        player_resolve(p, &s) != NULL)
-        return;
+    if (player_resolve(p, &s) != NULL) return false;
     const struct kv_operation *write = s.form == FORM_COMMITTED ? find(p, s.name) : NULL;
     if (write != NULL && !is_committed(&c->kv_history, write)) {
         const uint32_t key = write->key;
         FOR_EACH_NODE (id, cluster_voters(c)) ask(p, id, key, steps);
+        return is_committed(&c->kv_history, find(p, s.name));
     }
     node_id id;
     do id = find_lacking(p, &s, &write);
     while (id != 0 && write != NULL && ask(p, id, write->key, steps));
+    return id == 0;
 }
 
+/* While a node lacks one command of a list, the later ones matter only to a line with `not`. */
 void kv_commands_poll(struct player *p, const struct statement *written) {
-    const node_set nodes = player_each_node(p, written);
-    if (nodes == 0) poll_once(p, written);
-    FOR_EACH_NODE (id, nodes) {
-        struct statement one = *written;
-        one.node = id;
-        poll_once(p, &one);
-    }
+    const struct cluster *c = p->simulator->cluster;
+    if (!node_has_kv(c->impl, KV_LOCAL_GET) || !kv_commands_translates(c, written)) return;
+    struct statement one;
+    int lacking = -1;
+    for (struct case_cursor at = {0}; player_next_case(p, written, &at, &one);)
+        if (one.node != lacking && !poll_once(p, &one) && !written->is_negated) lacking = one.node;
 }
 
 /* ---- conditions ---- */
@@ -141,7 +143,7 @@ static bool have_copies(const struct player *p, const struct statement *s, struc
 }
 
 bool kv_commands_holds(const struct player *p, const struct statement *s, struct text *is) {
-    if (s->form == FORM_APPLIED || s->form == FORM_CONVERGED) return have_copies(p, s, is);
+    if (kv_statement_needs_copies(s)) return have_copies(p, s, is);
     const struct kv_operation *write = find(p, s->name),
                               *o = s->value != 0 ? find(p, s->value) : write;
     if (is != NULL && o != NULL) kv_add_operation(is, o);
@@ -149,6 +151,7 @@ bool kv_commands_holds(const struct player *p, const struct statement *s, struct
     if (o == NULL) return false;
     switch (s->form) {
     case FORM_COMMITTED: return is_committed(&p->simulator->cluster->kv_history, o);
+    case FORM_READ_SERVED:
     case FORM_ACKNOWLEDGED: return o->result == KV_OK;
     case FORM_READ_PENDING: return o->result == KV_PENDING;
     case FORM_READ_NOTHING: return o->result == KV_OK && o->value == KV_ABSENT;

@@ -39,8 +39,8 @@ const char *kv_statement_missing(const struct scenario *scenario, const struct s
                                         [KV_WATCH] = "watches",
                                         [KV_CANCEL] = "watches"};
     if (!node_takes_commands(impl)) {
-        const bool needs_copies = s->form == FORM_APPLIED || s->form == FORM_CONVERGED;
-        if (needs_copies && !node_has_kv(impl, KV_LOCAL_GET)) return names[KV_LOCAL_GET];
+        if (kv_statement_needs_copies(s) && !node_has_kv(impl, KV_LOCAL_GET))
+            return names[KV_LOCAL_GET];
         if (s->form == FORM_APPLIED_NONE || s->form == FORM_REPLY || s->form == FORM_REPLY_READ)
             return "the host's state machine";
     }

@@ -38,6 +38,22 @@ static const struct node_view *view_of(const struct query *q) {
     return cluster_view(q->cluster, q->node);
 }
 
+/* Compares a number by the statement's relation. Of a commit index, only two bounds may be known. */
+static bool compare_bounds(const struct query *q, uint64_t least, uint64_t most, uint64_t wanted) {
+    switch (q->statement->word) {
+    case RELATION_UNEQUAL: return least > wanted || most < wanted;
+    case RELATION_AT_LEAST: return most >= wanted;
+    case RELATION_AT_MOST: return least <= wanted;
+    case RELATION_ABOVE: return most > wanted;
+    case RELATION_BELOW: return least < wanted;
+    default: return least <= wanted && most >= wanted;
+    }
+}
+
+static bool compare(const struct query *q, uint64_t number, uint64_t wanted) {
+    return compare_bounds(q, number, number, wanted);
+}
+
 /* ---- leaders, terms and votes ---- */
 
 static bool is_leader(const struct query *q) {
@@ -46,6 +62,7 @@ static bool is_leader(const struct query *q) {
     else if (q->cluster->level < LEVEL_ROLE) SAY(q, "n%u leads", leader);
     else SAY(q, "n%u leads term %llu", leader, (ull)cluster_view(q->cluster, leader)->term);
     if (q->statement->form == FORM_LEADER_NONE) return leader == 0;
+    if (q->statement->form == FORM_LEADER_OTHER) return leader != 0 && leader != q->node;
     return leader != 0 && (q->statement->form == FORM_LEADER_ANY || leader == q->node);
 }
 
@@ -57,15 +74,15 @@ static bool is_role(const struct query *q) {
 
 static bool is_term(const struct query *q) {
     SAY(q, "n%u is in term %llu", q->node, (ull)view_of(q)->term);
-    if (q->statement->form == FORM_TERM) return view_of(q)->term == q->statement->term;
-    if (q->statement->form == FORM_TERM_LEAST) return view_of(q)->term >= q->statement->term;
+    if (q->statement->form != FORM_TERM_SAME)
+        return compare(q, view_of(q)->term, q->statement->term);
     const node_id other = q->statement->source;
     if (!q->cluster->processes[other].is_alive) {
         SAY(q, ", and n%u is down", other);
         return false;
     }
     SAY(q, ", n%u in term %llu", other, (ull)cluster_view(q->cluster, other)->term);
-    return view_of(q)->term == cluster_view(q->cluster, other)->term;
+    return compare(q, view_of(q)->term, cluster_view(q->cluster, other)->term);
 }
 
 static bool is_vote(const struct query *q) {
@@ -80,8 +97,7 @@ static bool is_vote(const struct query *q) {
 static bool is_commit(const struct query *q) {
     uint64_t commit = view_of(q)->commit, wanted = q->statement->index;
     SAY(q, "n%u has commit index %llu", q->node, (ull)commit);
-    if (q->statement->form == FORM_COMMIT && commit > wanted) return false;
-    return cluster_commit_bound(q->cluster, q->node) >= wanted;
+    return compare_bounds(q, commit, cluster_commit_bound(q->cluster, q->node), wanted);
 }
 
 static bool is_last(const struct query *q) {
@@ -201,13 +217,13 @@ static bool is_log_of(const struct query *q) {
 
 static bool is_snapshot(const struct query *q) {
     SAY(q, "the snapshot of n%u ends at %llu", q->node, (ull)view_of(q)->snapshot.index);
-    return view_of(q)->snapshot.index == q->statement->index;
+    return compare(q, view_of(q)->snapshot.index, q->statement->index);
 }
 
 static bool has_writes(const struct query *q) {
     uint32_t pending = q->cluster->disks[q->node].pending;
     SAY(q, "n%u has %u pending writes", q->node, pending);
-    return pending == q->statement->count;
+    return compare(q, pending, q->statement->count);
 }
 
 /* What a leader knows of another member. */
@@ -224,31 +240,54 @@ static bool is_progress(const struct query *q) {
     struct node_progress is = q->cluster->impl->progress(node, peer);
     SAY(q, "n%u knows that n%u holds its log up to %llu, and sends %llu next", q->node, peer,
         (ull)is.match, (ull)is.next);
-    return q->statement->index == (q->statement->form == FORM_MATCH ? is.match : is.next);
+    return compare(q, q->statement->form == FORM_MATCH ? is.match : is.next, q->statement->index);
 }
 
 /* ---- clients ---- */
 
-/* Of a long list, the part around the first difference is shown. */
-static bool has_applied(const struct query *q) {
-    enum { SHOWN_BEFORE = 4 };
-    const struct scenario *s = q->player->scenario;
+/* The number of named commands that the node has executed. */
+static uint32_t count_executed(const struct query *q) {
     const struct client_history *l = &q->player->history;
-    const struct scenario_item *items = scenario_items(s, q->statement);
-    uint32_t count = 0, same = 0;
+    uint32_t count = 0;
     while (count < l->executed_count &&
            l->executed[count].index <= q->cluster->processes[q->node].applied)
         count++;
-    while (same < count && same < q->statement->item_count &&
-           strcmp(scenario_text(s, l->executed[same].name), scenario_text(s, items[same].name)) ==
-               0)
+    return count;
+}
+
+static const char *executed_name(const struct query *q, uint32_t i) {
+    return scenario_text(q->player->scenario, q->player->history.executed[i].name);
+}
+
+static bool has_applied(const struct query *q) {
+    const char *name = scenario_text(q->player->scenario, q->statement->name);
+    const uint32_t count = count_executed(q);
+    uint32_t i = 0;
+    while (i < count && strcmp(executed_name(q, i), name) != 0) i++;
+    SAY(q, "n%u has%s executed %s", q->node, i < count ? "" : " not", name);
+    return i < count;
+}
+
+/* Of a long list, the part around the first difference is shown. */
+static bool has_history(const struct query *q) {
+    enum { SHOWN_BEFORE = 4, SHOWN_MAX = 12 };
+    const struct scenario *s = q->player->scenario;
+    const uint32_t count = count_executed(q), wanted = statement_command_count(q->statement);
+    uint32_t same = 0;
+    while (same < count && same < wanted &&
+           strcmp(executed_name(q, same),
+                  scenario_text(s, scenario_command(s, q->statement, same))) == 0)
         same++;
-    uint32_t first = same > 2 * SHOWN_BEFORE ? same - SHOWN_BEFORE : 0;
+    const uint32_t first = same > 2 * SHOWN_BEFORE ? same - SHOWN_BEFORE : 0;
     SAY(q, "n%u has executed", q->node);
     if (count == 0) SAY(q, " no named command");
     if (first > 0) SAY(q, " the first %u of them, and then", first);
-    for (uint32_t i = first; i < count; i++) SAY(q, " %s", scenario_text(s, l->executed[i].name));
-    return same == count && count == q->statement->item_count;
+    for (uint32_t i = first; i < count && i <= first + SHOWN_MAX; i++)
+        SAY(q, " %s", i < first + SHOWN_MAX ? executed_name(q, i) : "...");
+    if (wanted > 0 && same < count)
+        SAY(q, "; this line compares the whole history: to allow other commands, put `has` "
+               "before the list");
+    return same == count && count == wanted;
 }
 
 /* The entries up to history.applied need no search, because some node has applied them. */
@@ -322,6 +361,7 @@ static bool has_read(const struct query *q) {
     text_id value = value_at(&q->player->history, read->index);
     SAY(q, "the read was served at index %llu and gave %s", (ull)read->index,
         value == 0 ? "nothing" : scenario_text(s, value));
+    if (q->statement->form == FORM_READ_SERVED) return true;
     if (value == 0) return q->statement->form == FORM_READ_NOTHING;
     return q->statement->form == FORM_READ_VALUE &&
            strcmp(scenario_text(s, value), scenario_text(s, q->statement->name)) == 0;
@@ -486,6 +526,7 @@ static bool answer(const struct query *q) {
     switch (q->statement->form) {
     case FORM_LEADER_ANY:
     case FORM_LEADER_NONE:
+    case FORM_LEADER_OTHER:
     case FORM_LEADER: return is_leader(q);
     case FORM_ROLE: return is_role(q);
     case FORM_TERM_SAME:
@@ -505,7 +546,8 @@ static bool answer(const struct query *q) {
     case FORM_MATCH:
     case FORM_NEXT: return is_progress(q);
     case FORM_APPLIED_NONE:
-    case FORM_APPLIED: return has_applied(q);
+    case FORM_APPLIED: return has_history(q);
+    case FORM_APPLIED_HAS: return has_applied(q);
     case FORM_COMMITTED:
     case FORM_ACKNOWLEDGED:
     case FORM_REFUSED:
@@ -521,6 +563,7 @@ static bool answer(const struct query *q) {
     case FORM_REPLY: return is_reply(q);
     case FORM_READ_PENDING:
     case FORM_READ_REFUSED:
+    case FORM_READ_SERVED:
     case FORM_READ_NOTHING:
     case FORM_READ_VALUE: return has_read(q);
     case FORM_ALIVE:
@@ -543,8 +586,8 @@ static void say_alias(const struct query *q, node_id alias, node_id id) {
     if (alias > NODE_MAX) SAY(q, " (%s is n%u)", scenario_alias(q->player->scenario, alias), id);
 }
 
-static bool holds_for_node(const struct player *p, const struct statement *written,
-                           struct text *is) {
+static bool holds_in_case(const struct player *p, const struct statement *written,
+                          struct text *is) {
     struct statement s = *written;
     const char *problem = player_resolve(p, &s);
     const struct query q = {
@@ -562,15 +605,16 @@ static bool holds_for_node(const struct player *p, const struct statement *writt
     return holds;
 }
 
-/* The whole line applies to each node of a set. So one node for which the condition holds already fails
- * `expect not`. The text describes the first node that fails the line. */
+/* The whole line applies to each node of a set, and to each command of a list. So one case in which the
+ * condition holds already fails a line with `not`. The text describes the first case that fails the line. */
 bool condition_holds(const struct player *p, const struct statement *written, struct text *is) {
-    const node_set nodes = player_each_node(p, written);
-    if (nodes == 0) return holds_for_node(p, written, is);
-    struct statement one = *written;
-    FOR_EACH_NODE (id, nodes) {
-        one.node = id;
-        if (holds_for_node(p, &one, NULL) == (written->clause == CLAUSE_REFUTE)) break;
+    struct statement one;
+    bool has_case = false;
+    for (struct case_cursor at = {0}; player_next_case(p, written, &at, &one); has_case = true) {
+        if (holds_in_case(p, &one, NULL) != written->is_negated) continue;
+        if (is != NULL) holds_in_case(p, &one, is);
+        return false;
     }
-    return holds_for_node(p, &one, is);
+    if (!has_case && is != NULL) text_add(is, "no command was proposed");
+    return has_case;
 }

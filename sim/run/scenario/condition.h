@@ -5,7 +5,7 @@
 #include "base/common/text.h"
 #include "player.h"
 
-/* Whether the condition holds now. `is`, unless NULL, gets what is the case instead, in words. */
+/* Whether the condition, with any `not`, holds now. If it does not, `is` gets the reason, unless it is NULL. */
 bool condition_holds(const struct player *p, const struct statement *written, struct text *is);
 
 #endif

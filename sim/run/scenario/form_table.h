@@ -25,7 +25,7 @@ FORM(SET_OPTION, HEAD, "set option NAME COUNT", "set option max-inflight 4",
      "an option that the node declares; without it, the option has its default")
 FORM(SET_NODE, HEAD, "set SOURCE SETTING VALUE", "set n3 pre-vote off",
      "a setting of one node: pre-vote or check-quorum")
-FORM(SET, HEAD, "set SETTING VALUE", "set election-timeout 150ms..300ms", "a setting of the cluster")
+FORM(SET, HEAD, "set SETTING AMOUNT", "set election-timeout 150ms..300ms", "a setting of the cluster")
 FORM(START, HEAD, "start NODE term COUNT [vote SOURCE] [log ENTRIES]", "start n1 term 3 vote n2 log 1/1..1/3 2/4",
      "the initial contents of the node's disk")
 FORM(FAULTS_SWARM, HEAD, "faults swarm", "faults swarm", "random faults with the probabilities of the profile swarm",
@@ -87,8 +87,9 @@ FORM(DELAY_LINK, ACTION, "delay SOURCE -> NODE until TIME", "delay n1 -> n2 unti
      .traits = TRAIT_UNTIL | TRAIT_TIMED | TRAIT_PLANNED_FAULT)
 FORM(HOLD, ACTION, "hold SOURCE -> NODE", "hold n1 -> n2",
      "delay the packets now on the link: `settle` leaves them for `deliver`")
-FORM(PROPOSE, DOES(PROPOSE), "propose NODE COMMAND [session SESSION] [serial COUNT]", "propose n1 \"x=1\" session s1",
-     "propose a command", .traits = TRAIT_REQUEST | TRAIT_AS_KV, .effect = EFFECT_COMMAND)
+FORM(PROPOSE, DOES(PROPOSE), "propose NODE COMMANDS [session SESSION] [serial COUNT]", "propose n1 \"x=1\" session s1",
+     "propose the commands, without waiting for replies", .traits = TRAIT_REQUEST | TRAIT_AS_KV | TRAIT_EACH_COMMAND,
+     .effect = EFFECT_COMMAND)
 FORM(LOAD, ACTION, "load NODE COUNT", "load n1 2000",
      "propose that many commands, settle after each, and take snapshots by `compact-after`", .traits = TRAIT_AS_KV,
      .effect = EFFECT_LASTING)
@@ -141,18 +142,20 @@ FORM(SYNC_FAIL, DOES(FAIL), "disk NODE fail", "disk n1 fail", "fail the oldest p
      .traits = TRAIT_SYNCS | TRAIT_EACH, .effect = EFFECT_DOWN)
 FORM(SYNC, DOES(SYNC), "sync NODE [COUNT]", "sync n2 1", "fsync: make all pending writes durable, or the oldest COUNT",
      .traits = TRAIT_EACH, .effect = EFFECT_EVENT)
-FORM(CRASH_BEFORE, DOES(CRASH_BEFORE), "crash NODE before POINT [nth NTH] [keep COUNT]", "crash n1 before send nth 2",
+FORM(CRASH_BEFORE, DOES(CRASH_BEFORE), "crash NODE before POINT [nth NTH] [CRASH] [keep COUNT]", "crash n1 before send nth 2",
      "crash the node in the first step that reaches this point", .traits = TRAIT_PREPARATION | TRAIT_CRASH,
      .effect = EFFECT_DOWN)
-FORM(CRASH, DOES(CRASH), "crash NODE [keep COUNT]", "crash n1 keep 1",
-     "crash the node; COUNT of its pending writes survive", .traits = TRAIT_CRASH, .effect = EFFECT_DOWN)
-FORM(STOP, DOES(STOP), "stop NODE [keep COUNT]", "stop n1", "crash the node; the liveness phase does not restart it",
+FORM(CRASH, DOES(CRASH), "crash NODE [CRASH] [keep COUNT]", "crash n1 keep 1",
+     "crash the node; by default that is a power loss that only COUNT of its unsynced writes survive; all survive `kill`",
+     .traits = TRAIT_CRASH, .effect = EFFECT_DOWN)
+FORM(STOP, DOES(STOP), "stop NODE [CRASH] [keep COUNT]", "stop n1",
+     "crash the node; the liveness phase does not restart it",
      .traits = TRAIT_CRASH | TRAIT_EACH, .effect = EFFECT_DOWN)
 FORM(SHUTDOWN, DOES(SHUTDOWN), "shutdown NODE", "shutdown n1", "ask a node with HOST_SHUTDOWNS to exit cleanly",
      .traits = TRAIT_CRASH | TRAIT_EACH, .effect = EFFECT_DOWN)
 FORM(RESTART, DOES(RESTART), "restart NODE", "restart n1", "start the node from its disk", .effect = EFFECT_UP)
-FORM(CRASH_SET, DOES(CRASH), "crash SET [keep COUNT]", "crash all", "crash those of the nodes that are up, at once",
-     .traits = TRAIT_CRASH)
+FORM(CRASH_SET, DOES(CRASH), "crash SET [CRASH] [keep COUNT]", "crash all",
+     "crash those of the nodes that are up, at once", .traits = TRAIT_CRASH)
 FORM(RESTART_SET, DOES(RESTART), "restart SET", "restart all", "start those of the nodes that are down")
 FORM(TEAR, DOES(TEAR), "tear NODE NTH", "tear n1 2",
      "lose this pending write in a crash, even if later ones survive; with `set disk files`, lose this sector of "
@@ -316,51 +319,57 @@ FORM(LIVENESS, ACTION, "liveness [quorum SET] [STEADY] [restart SOURCE] [transfe
      "also while that follower restarts, with `transfer` transfer leadership, and with `remove` remove up to that "
      "many voters", .traits = TRAIT_LIVENESS)
 
-FORM(LEADER_ANY, CONDITION, "leader any", "expect leader any", "some node is leader")
+FORM(LEADER_ANY, CONDITION, "leader [any]", "expect leader any", "some node is leader")
 FORM(LEADER_NONE, CONDITION, "no leader", "expect no leader", "no live node is leader")
 FORM(LEADER, CONDITION, "leader NODE", "expect leader n1", "the node is the live leader of the highest term",
      .traits = TRAIT_ALSO_DOWN)
+FORM(LEADER_OTHER, CONDITION, "leader != NODE", "expect leader != n1", "another node is that leader",
+     .traits = TRAIT_ALSO_DOWN)
 FORM(ROLE, CONDITION, "role NODE ROLE", "expect role n2 candidate", "the role that it reports", .level = LEVEL_ROLE)
-FORM(TERM_SAME, CONDITION, "term NODE == SOURCE", "expect term n1 == n2", "equal terms", .level = LEVEL_ROLE)
-FORM(TERM_LEAST, CONDITION, "term NODE >= COUNT", "expect term n1 >= 2", "its term is at least this",
+FORM(TERM_SAME, CONDITION, "term NODE RELATION SOURCE", "expect term n1 == n2", "compare their terms",
+     .level = LEVEL_ROLE)
+FORM(TERM_LEAST, CONDITION, "term NODE RELATION COUNT", "expect term n1 >= 2", "compare its term with a number",
      .level = LEVEL_ROLE)
 FORM(TERM, CONDITION, "term NODE COUNT", "expect term n1 3", "its current term", .level = LEVEL_ROLE)
 FORM(VOTE_NONE, CONDITION, "vote NODE none", "expect vote n2 none", "it has not voted", .level = LEVEL_ROLE)
 FORM(VOTE, CONDITION, "vote NODE SOURCE", "expect vote n2 n1", "its vote in its term", .level = LEVEL_ROLE)
-FORM(COMMIT_LEAST, CONDITION, "commit NODE >= COUNT", "expect commit n1 >= 5", "its commit index is at least this",
-     .level = LEVEL_LOG)
+FORM(COMMIT_LEAST, CONDITION, "commit NODE RELATION COUNT", "expect commit n1 >= 5",
+     "compare its commit index with a number", .level = LEVEL_LOG)
 FORM(COMMIT, CONDITION, "commit NODE COUNT", "expect commit n1 5", "its commit index", .level = LEVEL_LOG)
 FORM(LAST, CONDITION, "last NODE ENTRY", "expect last n1 2/4", "its last entry", .level = LEVEL_LOG)
 FORM(LOG_SAME, CONDITION, "log NODE == SOURCE", "expect log n1 == n2", "equal logs", .level = LEVEL_LOG)
-FORM(LOG_HAS, CONDITION, "log NODE has COMMAND", "expect log n1 has \"x=1\"",
-     "an entry above its snapshot holds the command", .level = LEVEL_LOG)
+FORM(LOG_HAS, CONDITION, "log NODE has COMMANDS", "expect log n1 has \"x=1\"",
+     "an entry above its snapshot holds the command", .traits = TRAIT_EACH_COMMAND, .level = LEVEL_LOG)
 FORM(LOG_EMPTY, CONDITION, "log NODE empty", "expect log n1 empty", "it has no entry above its snapshot",
      .level = LEVEL_LOG)
 FORM(LOG, CONDITION, "log NODE ENTRIES", "expect log n1 1/1..1/3 3/4", "the entries above its snapshot",
      .level = LEVEL_LOG)
-FORM(SNAPSHOT_AT, CONDITION, "snapshot NODE COUNT", "expect snapshot n1 8", "the last index in its snapshot",
+FORM(SNAPSHOT_AT, CONDITION, "snapshot NODE [RELATION] COUNT", "expect snapshot n1 8", "the last index in its snapshot",
      .level = LEVEL_LOG)
-FORM(WRITES, CONDITION, "writes NODE COUNT", "expect writes n1 2", "its number of pending writes")
+FORM(WRITES, CONDITION, "writes NODE [RELATION] COUNT", "expect writes n1 2", "its number of pending writes")
 FORM(APPLIED_NONE, CONDITION, "applied NODE nothing", "expect applied n1 nothing", "it has executed no named command")
+FORM(APPLIED_HAS, CONDITION, "applied NODE has COMMANDS", "expect applied n1 has \"x=1\"",
+     "it has executed the command, whatever else it has executed", .traits = TRAIT_AS_KV | TRAIT_EACH_COMMAND)
 FORM(APPLIED, CONDITION, "applied NODE COMMANDS", "expect applied n1 \"x=1\" \"y=2\"",
-     "the commands that its state machine has executed, in order", .traits = TRAIT_AS_KV)
-FORM(COMMITTED, CONDITION, "committed COMMAND", "expect committed \"x=1\"",
-     "a node has applied or acknowledged the command or, from level 2, committed its entry", .traits = TRAIT_AS_KV)
-FORM(ACKNOWLEDGED, CONDITION, "acknowledged COMMAND", "expect acknowledged \"x=1\"",
-     "the client got an acknowledgement", .traits = TRAIT_AS_KV)
+     "the whole history: it has executed exactly these named commands, in this order", .traits = TRAIT_AS_KV)
+FORM(COMMITTED, CONDITION, "committed COMMANDS", "expect committed \"x=1\"",
+     "a node has applied or acknowledged the command or, from level 2, committed its entry",
+     .traits = TRAIT_AS_KV | TRAIT_EACH_COMMAND)
+FORM(ACKNOWLEDGED, CONDITION, "acknowledged COMMANDS", "expect acknowledged \"x=1\"",
+     "the client got an acknowledgement", .traits = TRAIT_AS_KV | TRAIT_EACH_COMMAND)
 FORM(REFUSED_CHANGE, CONDITION, "refused change", "expect refused change", "the last membership change was refused",
      .capability = HOST_MEMBERSHIP)
 FORM(REFUSED_TRANSFER, CONDITION, "refused transfer", "expect refused transfer",
      "the last leadership transfer was refused", .capability = HOST_TRANSFERS)
-FORM(REFUSED, CONDITION, "refused COMMAND", "expect refused \"x=1\"", "the last proposal of the command was refused",
-     .traits = TRAIT_AS_KV)
-FORM(EXPIRED, CONDITION, "expired COMMAND", "expect expired \"x=1\"", "its session had expired when it was applied",
-     .capability = HOST_SESSIONS)
+FORM(REFUSED, CONDITION, "refused COMMANDS", "expect refused \"x=1\"", "the last proposal of the command was refused",
+     .traits = TRAIT_AS_KV | TRAIT_EACH_COMMAND)
+FORM(EXPIRED, CONDITION, "expired COMMANDS", "expect expired \"x=1\"", "its session had expired when it was applied",
+     .capability = HOST_SESSIONS, .traits = TRAIT_EACH_COMMAND)
 FORM(LOST_DISK, CONDITION, "lost disk NODE", "expect lost disk n3",
      "a leader has reported that the node lacks entries that it acknowledged", .traits = TRAIT_ALSO_DOWN,
      .level = LEVEL_NODE_H)
-FORM(LOST, CONDITION, "lost COMMAND", "expect lost \"x=1\"", "another entry was committed in its place",
-     .level = LEVEL_LOG)
+FORM(LOST, CONDITION, "lost COMMANDS", "expect lost \"x=1\"", "another entry was committed in its place",
+     .traits = TRAIT_EACH_COMMAND, .level = LEVEL_LOG)
 FORM(CONFIG_JOINT, CONDITION, "config NODE SET + OTHER", "expect config n1 {n1 n2} + {n2 n3}",
      "a joint configuration: the outgoing voters, then the new ones", .level = LEVEL_LOG)
 FORM(CONFIG, CONDITION, "config NODE SET", "expect config n1 {n1 n2 n3}", "the voters of its current configuration",
@@ -376,6 +385,8 @@ FORM(REPLY_READ, CONDITION, "reply READ QUOTED", "expect reply r1 \"2\"",
 FORM(READ_PENDING, CONDITION, "read READ pending", "expect read r1 pending", "no answer yet", .traits = TRAIT_AS_KV)
 FORM(READ_REFUSED, CONDITION, "read READ refused", "expect read r1 refused", "the node has refused the read",
      .traits = TRAIT_AS_KV)
+FORM(READ_SERVED, CONDITION, "read READ served", "expect read r1 served", "the read has returned a result",
+     .traits = TRAIT_AS_KV)
 FORM(READ_NOTHING, CONDITION, "read READ nothing", "expect read r1 nothing", "served before any command was executed",
      .traits = TRAIT_AS_KV)
 FORM(READ_VALUE, CONDITION, "read READ COMMAND", "expect read r1 \"x=1\"",
@@ -386,9 +397,9 @@ FORM(KV_RETURNED, CONDITION, "result NODE KEY STORED", "expect result n2 k1 v1",
      .traits = TRAIT_KV_CONDITION | TRAIT_ALSO_DOWN)
 FORM(KV_WATCHED, CONDITION, "watched WATCH STORED", "expect watched w1 v1",
      "the watch has reported this value, or with `absent` a delete", .traits = TRAIT_KV_CONDITION)
-FORM(MATCH, CONDITION, "match NODE -> SOURCE COUNT", "expect match n1 -> n2 3",
+FORM(MATCH, CONDITION, "match NODE -> SOURCE [RELATION] COUNT", "expect match n1 -> n2 3",
      "the leader n1 knows that n2 holds its log up to this index", .level = LEVEL_REPLICATION)
-FORM(NEXT, CONDITION, "next NODE -> SOURCE COUNT", "expect next n1 -> n2 4",
+FORM(NEXT, CONDITION, "next NODE -> SOURCE [RELATION] COUNT", "expect next n1 -> n2 4",
      "the index that the leader n1 sends to n2 next", .level = LEVEL_REPLICATION)
 FORM(ALIVE, CONDITION, "alive NODE", "expect alive n1", "the node is up", .traits = TRAIT_ALSO_DOWN)
 FORM(DOWN, CONDITION, "down NODE", "expect down n1", "the node has crashed or exited", .traits = TRAIT_ALSO_DOWN)

@@ -12,7 +12,7 @@
 enum form_kind {
     KIND_HEAD,     /* Describes the run; comes before all others. */
     KIND_ACTION,   /* Something that happens. */
-    KIND_CONDITION /* Follows `expect`, `expect not`, `run until` or `tick NODE until`. */
+    KIND_CONDITION /* Follows `expect`, `run until` or `tick NODE until`, and maybe `not`. */
 };
 
 enum form {
@@ -42,8 +42,9 @@ enum form_trait {
     TRAIT_CRASH = 1 << 16,       /* A node that rules out crashes cannot have it. */
     TRAIT_SYNCS = 1 << 17,       /* Nor can one that rules out power losses. */
     TRAIT_ALSO_DOWN = 1 << 18,   /* The condition can hold while its node is down. */
-    TRAIT_EACH = 1 << 19, /* The action also takes the name of a set in the place of its NODE. */
-    TRAIT_UNTIL = 1 << 20 /* Its TIME, if it has one, is the moment at which its fault ends. */
+    TRAIT_EACH = 1 << 19,        /* The action also takes a set in the place of its NODE. */
+    TRAIT_UNTIL = 1 << 20, /* Its TIME, if it has one, is the moment at which its fault ends. */
+    TRAIT_EACH_COMMAND = 1 << 21 /* It applies to each of its COMMANDS. */
 };
 
 /* What an action of a recording leaves behind, which a shrinker must keep when it removes the span around it. */

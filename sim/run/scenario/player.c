@@ -36,7 +36,7 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     if (p->is_varied) variation_reseed(simulator->cluster->impl, options->seed, config);
     p->has_ended = p->has_totals = false;
     p->stopped = p->doomed = 0;
-    p->given = 0;
+    p->given = p->kv_name_count = 0;
     p->overdue_node = 0;
     memset(p->named, 0, sizeof p->named);
     memset(p->held, 0, sizeof p->held);

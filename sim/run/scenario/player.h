@@ -7,7 +7,7 @@
  *     player_action   the actions of one statement
  *     player_settle   the actions of `settle`, which the fuzzer also takes one by one
  *     condition       the conditions of `expect` and `run until`
- *     player_alias    the nodes for which roles and names stand
+ *     player_alias    the nodes and commands for which roles, names and lists stand
  *     player          one action or one event, followed by the checks */
 #ifndef PLAYER_H
 #define PLAYER_H
@@ -62,7 +62,7 @@ struct play_result {
     size_t broken_at; /* The first statement that broke a guarantee. */
 };
 
-enum { PLAYER_KV_NAMES_MAX = 256 };
+enum { PLAYER_KV_NAMES_MAX = CLIENT_HISTORY_COMMANDS_MAX + CLIENT_HISTORY_READS_MAX };
 
 /* REQUIRES: the simulator has the implementation under test. */
 struct player {

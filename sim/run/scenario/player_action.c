@@ -66,6 +66,14 @@ static void set_corruption(const struct statement *s, struct action *a) {
     if (s->form == FORM_CORRUPT_FOREIGN) a->u.sector.is_foreign = true;
 }
 
+/* A planned crash cannot count the writes yet, so it asks for the most that a disk can have. */
+static uint32_t count_kept(const struct cluster *c, const struct statement *s) {
+    if (s->crash_kind != CRASH_KIND_KILL) return (uint32_t)s->count;
+    if (s->form == FORM_CRASH_BEFORE)
+        return node_facts(c->impl)->has_own_files ? UINT16_MAX : DISK_WRITES_MAX;
+    return c->processes[s->node].is_alive ? c->disk_driver->unsynced(c, s->node) : 0;
+}
+
 static const char *set_request(struct player *p, const struct statement *s, struct action *a) {
     if (s->form == FORM_PROPOSE) return client_history_propose(&p->history, p->scenario, s, a);
     if (s->form == FORM_OPEN) return client_history_open(&p->history, p->scenario, s, a);
@@ -96,11 +104,11 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
         a->u.wanted.learners = s->other;
         a->u.wanted.is_joint = s->has_option;
         return NULL;
-    case OPERAND_KEPT: a->u.crash.kept = (uint32_t)s->count; return NULL;
+    case OPERAND_KEPT: a->u.crash.kept = count_kept(p->simulator->cluster, s); return NULL;
     case OPERAND_POINT:
         a->u.crash.point = (enum crash_point)s->word;
         a->nth = s->nth == 0 ? 1 : s->nth;
-        a->u.crash.kept = (uint32_t)s->count;
+        a->u.crash.kept = count_kept(p->simulator->cluster, s);
         return NULL;
     case OPERAND_RATE:
         a->u.slow = s->form == FORM_CLOCK_FAST ? -(int32_t)s->per_mille : (int32_t)s->per_mille;

@@ -66,7 +66,7 @@ static node_set nodes_of(struct resolver *r, node_id alias) {
 }
 
 static void resolve_node(struct resolver *r, node_id *id) {
-    if (*id > NODE_MAX && pass_of(*id) == r->pass) {
+    if (*id > NODE_MAX && *id != SCENARIO_LISTED && pass_of(*id) == r->pass) {
         const node_set one = nodes_of(r, *id);
         if (one == 0 && r->problem == NULL) r->problem = "the set has no node";
         *id = one == 0 ? 0 : node_set_first(one);
@@ -106,17 +106,56 @@ const char *player_resolve(const struct player *p, struct statement *s) {
     if (problem != NULL) return problem;
     s->set &= cluster_ids(c);
     s->other &= cluster_ids(c);
+    if (s->node == SCENARIO_LISTED && s->set == 0) return "the set has no node";
+    if (s->node == SCENARIO_LISTED) s->node = node_set_first(s->set);
     const bool exist = s->node <= cluster_count(c) && s->source <= cluster_count(c);
     return exist ? NULL : "there is no such node";
 }
 
-node_set player_each_node(const struct player *p, const struct statement *s) {
-    if (!scenario_is_set(p->scenario, s->node)) return 0;
+/* Returns the nodes of a set that stands in the place of the node. Without any, it returns the node 0. */
+static node_set each_node(const struct player *p, const struct statement *s) {
+    if (!scenario_is_set(p->scenario, s->node)) return node_bit(0);
     struct statement as_set = *s;
     as_set.node = 0;
-    as_set.set = 0;
-    as_set.set_aliases = alias_bit(s->node);
-    return player_resolve(p, &as_set) == NULL ? as_set.set : 0;
+    if (s->node != SCENARIO_LISTED) {
+        as_set.set = 0;
+        as_set.set_aliases = alias_bit(s->node);
+    }
+    return player_resolve(p, &as_set) == NULL && as_set.set != 0 ? as_set.set : node_bit(0);
+}
+
+/* Returns 0 after the last one. `all` stands for the quoted commands of the lines `propose` so far. */
+static text_id next_command(const struct player *p, const struct statement *s,
+                            struct case_cursor *at) {
+    const struct scenario *scenario = p->scenario;
+    for (; at->line < (s->has_option ? p->next : 1); at->line++, at->item = 0) {
+        const struct statement *list = s->has_option ? &scenario->statements[at->line] : s;
+        if (s->has_option &&
+            (list->form != FORM_PROPOSE || scenario_text(scenario, list->name)[0] != '"'))
+            continue;
+        if (at->item < statement_command_count(list))
+            return scenario_command(scenario, list, at->item++);
+    }
+    return 0;
+}
+
+bool player_next_case(const struct player *p, const struct statement *s, struct case_cursor *at,
+                      struct statement *out) {
+    if (!at->has_begun) *at = (struct case_cursor){.has_begun = true, .nodes = each_node(p, s)};
+    for (; at->nodes != 0; at->nodes &= at->nodes - 1, at->line = at->item = 0) {
+        *out = *s;
+        if (at->nodes != node_bit(0)) out->node = node_set_first(at->nodes);
+        if (out->node != s->node && s->node == SCENARIO_LISTED) out->set = out->set_aliases = 0;
+        if (statement_has(s, TRAIT_EACH_COMMAND)) {
+            out->name = next_command(p, s, at);
+            out->item_count = 0;
+            out->has_option = false;
+            if (out->name != 0) return true;
+        } else if (at->item++ == 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void player_let(struct player *p, const struct statement *s) {

@@ -125,7 +125,9 @@ static const char *missing_means(const struct scenario *scenario, const struct s
         return unless(node_machine(impl)->open != NULL, "a state machine with files");
     case FORM_SNAPSHOT_BEGIN:
     case FORM_SNAPSHOT: return unless(facts->compacts_on_request, "log compaction on request");
-    case FORM_SNAPSHOT_AT: return unless(s->index == 0 || node_has_snapshots(impl), "snapshots");
+    case FORM_SNAPSHOT_AT:
+        return unless((s->index == 0 && s->word <= RELATION_EQUAL) || node_has_snapshots(impl),
+                      "snapshots");
     case FORM_REPLY:
     case FORM_REPLY_READ: return unless(node_has_machine(impl), "a state machine");
     case FORM_NEXT:
@@ -149,6 +151,8 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
         (s->form == FORM_RECONFIGURE && node_set_count(s->set) == 1 && s->set_aliases == 0);
     if (has_one_voter && node_requires(impl, HOST_TWO_VOTERS)) return "a single voter";
     if (statement_has(s, TRAIT_CRASH) && !node_may_crash(impl)) return "crashes";
+    if (s->crash_kind == CRASH_KIND_POWER_LOSS && node_requires(impl, HOST_NO_POWER_LOSS))
+        return guarantees_rule_out(guarantee_bit(GUARANTEE_NO_POWER_LOSS));
     if (statement_has(s, TRAIT_SYNCS) && node_requires(impl, HOST_NO_POWER_LOSS | HOST_NO_CRASHES))
         return "synced writes";
     if (s->form == FORM_START && node_facts(impl)->logs_first_members)
@@ -178,6 +182,7 @@ static enum level level_of_form(const struct statement *s, const struct node_imp
     case FORM_VIOLATION: return level_of_check(s->word - 1, impl);
     case FORM_LEADER_ANY:
     case FORM_LEADER_NONE:
+    case FORM_LEADER_OTHER:
     case FORM_LEADER: return level_of_leader(impl);
     case FORM_RECONFIGURE: return s->source == 0 ? level_of_leader(impl) : LEVEL_CALLS;
     default: return grammar_table[s->form].level;

@@ -87,6 +87,20 @@ bool statement_needs_time(const struct statement *s) {
     return statement_has(s, TRAIT_TIMED) || s->hold_us != 0 || (is_waiting && s->clause_us != 0);
 }
 
+const char *statement_conflict(const struct statement *s) {
+    if (s->form == FORM_NO_GROWTH &&
+        (s->clause != CLAUSE_EXPECT || s->is_negated || s->clause_us == 0 || s->hold_us != 0))
+        return "this condition has only the form 'expect no growth within TIME'";
+    if (statement_has(s, TRAIT_ENDING) && s->hold_us != 0)
+        return "this expectation is about the whole run; let time pass before it, as in 'run 5s'";
+    if (statement_has(s, TRAIT_ENDING) && s->is_negated)
+        return "this line says how the run ends, and takes no 'not'; without the line, any "
+               "violation fails the scenario";
+    if (s->crash_kind == CRASH_KIND_KILL && s->count != 0)
+        return "all writes survive 'kill'; only a power loss takes 'keep'";
+    return NULL;
+}
+
 void scenario_add_name(struct scenario *s, const struct statement *let) {
     static_assert(SCENARIO_FIRST_NAME + SCENARIO_NAMES_MAX - SCENARIO_LEADER <= 64, "an alias_set");
     assert(s->name_count < SCENARIO_NAMES_MAX);
@@ -104,8 +118,8 @@ node_id scenario_find_alias(const struct scenario *s, const char *word, size_t l
 }
 
 const char *scenario_alias(const struct scenario *s, node_id alias) {
-    static const char *const roles[] = {"leader",    "follower", "candidate",
-                                        "followers", "all",      "rest"};
+    static const char *const roles[] = {"leader", "follower", "candidate", "followers",
+                                        "all",    "rest",     "{...}"};
     if (alias < SCENARIO_FIRST_NAME) return roles[alias - SCENARIO_LEADER];
     return scenario_text(s, s->names[alias - SCENARIO_FIRST_NAME]);
 }

@@ -34,7 +34,8 @@ enum {
     SCENARIO_CANDIDATE,             /* One of those that is a candidate or a pre-candidate. */
     SCENARIO_FOLLOWERS,             /* All nodes but the leader. */
     SCENARIO_EVERY_NODE,
-    SCENARIO_REST, /* All nodes that the statement does not name otherwise. */
+    SCENARIO_REST,   /* All nodes that the statement does not name otherwise. */
+    SCENARIO_LISTED, /* Nodes in braces in the place of one node. The statement's `set` has them. */
     SCENARIO_FIRST_NAME
 };
 typedef uint64_t alias_set;
@@ -53,8 +54,18 @@ enum clause {
     CLAUSE_AT,     /* at TIME: at that time of the run. */
     CLAUSE_AFTER,  /* after TIME: so long after the time of the line before. */
     CLAUSE_EXPECT, /* expect: the condition holds, now or `within` a time. */
-    CLAUSE_REFUTE, /* expect not: the condition does not hold. */
     CLAUSE_UNTIL   /* run until: the cluster runs until the condition holds, `within` a time. */
+};
+
+/* The words that say how a node crashes, and how two numbers compare. 0 stands for no word. */
+enum crash_kind { CRASH_KIND_POWER_LOSS = 1, CRASH_KIND_KILL };
+enum relation {
+    RELATION_EQUAL = 1,
+    RELATION_UNEQUAL,
+    RELATION_AT_LEAST,
+    RELATION_AT_MOST,
+    RELATION_ABOVE,
+    RELATION_BELOW
 };
 
 /* A packet by the statement that sent it. Other packets may come and go: it keeps this name, unlike
@@ -69,8 +80,9 @@ struct statement {
     enum form form; /* FORM_NONE: the line is blank, a comment, or a time alone. */
     enum clause clause;
     uint64_t clause_us; /* AT, AFTER: the time. EXPECT, UNTIL: the time after `within`; 0: none. */
-    uint64_t hold_us;   /* EXPECT, REFUTE: the time after `for`; 0: none. */
+    uint64_t hold_us;   /* EXPECT, UNTIL: the time after `for`; 0: none. */
     node_id ticked;     /* UNTIL: the node of `tick NODE until`; 0: the line is `run until`. */
+    bool is_negated;    /* EXPECT, UNTIL: `not` precedes the condition. */
     text_id comment;    /* The text behind the '#'. */
     bool has_comment;
     uint32_t line;   /* In the file, from 1; 0: the statement is of no file. */
@@ -83,7 +95,8 @@ struct statement {
     } cause; /* The same for the decoded message (wire_log.h) that it has directly followed. */
     node_id node, source;
     uint8_t word;    /* The place of a word in its list (argument.h), from 1. */
-    bool has_option; /* A word such as `joint` or `garbage`, which may be left out. */
+    bool has_option; /* A word such as `joint` or `garbage`, or `all` in the place of commands. */
+    uint8_t crash_kind;
     /* The operands of one union never occur in the same form. Each has the name of its meaning. */
     union {
         uint32_t nth, key, watch, seeds;
@@ -108,7 +121,8 @@ struct scenario_item {
     uint64_t term, index, index_last; /* An entry; index_last >= index. */
     node_set voters;                  /* An entry that holds this configuration; 0: it does not. */
     alias_set voter_aliases;          /* Further voters. */
-    uint64_t count;                   /* A share of a fault, in per cent. */
+    /* A share of a fault, in per cent; or the further commands of a range that begins here. */
+    uint64_t count;
     text_id name;
 };
 
@@ -160,6 +174,14 @@ static inline const struct scenario_item *scenario_items(const struct scenario *
                                                          const struct statement *statement) {
     return statement->item_count == 0 ? NULL : s->items + statement->item_first;
 }
+/* The first command of a list is the statement's `name`. Only a longer list has items. */
+static inline uint32_t statement_command_count(const struct statement *s) {
+    return s->item_count > 0 ? s->item_count : s->name != 0;
+}
+static inline text_id scenario_command(const struct scenario *s, const struct statement *statement,
+                                       uint32_t i) {
+    return statement->item_count > 0 ? s->items[statement->item_first + i].name : statement->name;
+}
 /* The first statement of that form; NULL: there is none. */
 const struct statement *scenario_find(const struct scenario *s, enum form form);
 /* True if its form has any of these traits. */
@@ -176,6 +198,8 @@ static inline enum form_effect statement_effect(const struct statement *s) {
 bool statement_is_undone(const struct statement *s, const struct statement *end);
 /* True if it needs time to pass by itself, as in mode timed. */
 bool statement_needs_time(const struct statement *s);
+/* Returns why the parts of the statement do not go together, or NULL. */
+const char *statement_conflict(const struct statement *s);
 
 /* Makes the name of a line `let` an alias. REQUIRES: it is new, and there is room for it. */
 void scenario_add_name(struct scenario *s, const struct statement *let);

@@ -52,16 +52,15 @@ static bool match_pattern(struct reader *r, const char *pattern, struct statemen
 
 /* ---- a line ---- */
 
-/* "within 2s" */
-static bool read_within(struct reader *r, struct statement *s) {
+/* "within 2s for 5s". Without `within`, `run until` waits long enough for dozens of elections. */
+static bool read_durations(struct reader *r, struct statement *s) {
+    enum { WAIT_US = 10 * 1000 * 1000 };
     if ((s->clause != CLAUSE_EXPECT && s->clause != CLAUSE_UNTIL) || s->ticked != 0) return true;
-    if (!reader_take(r, "within")) return s->clause != CLAUSE_UNTIL || r->is_manual;
-    return argument_read_time(r, &s->clause_us);
-}
-
-/* "for 5s" */
-static bool read_for(struct reader *r, struct statement *s) {
-    if (s->clause != CLAUSE_EXPECT && s->clause != CLAUSE_REFUTE) return true;
+    if (reader_take(r, "within")) {
+        if (!argument_read_time(r, &s->clause_us)) return false;
+    } else if (s->clause == CLAUSE_UNTIL && scenario_find(r->scenario, FORM_MANUAL) == NULL) {
+        s->clause_us = WAIT_US;
+    }
     return !reader_take(r, "for") || argument_read_time(r, &s->hold_us);
 }
 
@@ -75,7 +74,6 @@ static bool is_kind_allowed(enum clause clause, enum form_kind kind) {
     case CLAUSE_AT:
     case CLAUSE_AFTER: return kind == KIND_ACTION;
     case CLAUSE_EXPECT:
-    case CLAUSE_REFUTE:
     case CLAUSE_UNTIL: return kind == KIND_CONDITION;
     }
     assert(false);
@@ -90,6 +88,7 @@ static bool is_other_word(const struct reader *r, const char *pattern) {
 /* Tries the forms in the order of the grammar. Texts and items of forms that do not fit stay in the
  * scenario unused. */
 static bool read_form(struct reader *r, struct statement *s) {
+    s->is_negated = is_kind_allowed(s->clause, KIND_CONDITION) && reader_take(r, "not");
     reader_skip_blanks(r);
     const char *begin = r->at;
     s->column = (uint32_t)(begin - r->line) + 1;
@@ -102,8 +101,7 @@ static bool read_form(struct reader *r, struct statement *s) {
         if (!is_kind_allowed(s->clause, row->kind) || is_other_word(r, pattern)) continue;
         *s = empty;
         s->form = (enum form)form;
-        if (!match_pattern(r, pattern, s) || !read_within(r, s) || !read_for(r, s) || !is_end(r))
-            continue;
+        if (!match_pattern(r, pattern, s) || !read_durations(r, s) || !is_end(r)) continue;
         r->complaint[0] = 0; /* Another form had found something wrong. */
         return true;
     }
@@ -121,7 +119,6 @@ static bool read_clause(struct reader *r, struct statement *s) {
     else if (reader_take(r, "expect")) s->clause = CLAUSE_EXPECT;
     else if (reader_take(r, "run") && reader_take(r, "until")) s->clause = CLAUSE_UNTIL;
     else r->at = begin;
-    if (s->clause == CLAUSE_EXPECT && reader_take(r, "not")) s->clause = CLAUSE_REFUTE;
     if (s->clause != CLAUSE_AT && s->clause != CLAUSE_AFTER) return true;
     return argument_read_time(r, &s->clause_us);
 }
@@ -173,8 +170,6 @@ static void note_names(struct parser *p, const struct statement *s) {
     if (statement_has(s, TRAIT_LET)) scenario_add_name(scenario, s);
     if (s->form == FORM_OPEN) name_set_add(&p->sessions, scenario, s->value);
     if (s->form == FORM_READ) name_set_add(&p->reads, scenario, s->value);
-    if (s->form == FORM_PROPOSE && scenario_text(scenario, s->name)[0] == '"')
-        name_set_add(&p->commands, scenario, s->name);
     for (uint32_t i = 0; i < s->item_count && s->form == FORM_START; i++)
         name_set_add(&p->commands, scenario, scenario_items(scenario, s)[i].name);
 }
@@ -198,10 +193,17 @@ static bool check_room(struct parser *p, size_t count, unsigned most, const char
                                            "a scenario has at most %u named %s", most, what);
 }
 
-static bool check_new_command(struct parser *p, const struct statement *s) {
-    return scenario_text(p->scenario, s->name)[0] != '"' ||
-           name_set_has(&p->commands, p->scenario, s->name) ||
-           check_room(p, p->commands.count, CLIENT_HISTORY_COMMANDS_MAX, "commands");
+static bool add_commands(struct parser *p, const struct statement *s) {
+    for (uint32_t i = 0; i < statement_command_count(s); i++) {
+        const text_id name = scenario_command(p->scenario, s, i);
+        if (scenario_text(p->scenario, name)[0] != '"' ||
+            name_set_has(&p->commands, p->scenario, name))
+            continue;
+        if (!check_room(p, p->commands.count, CLIENT_HISTORY_COMMANDS_MAX, "commands"))
+            return false;
+        name_set_add(&p->commands, p->scenario, name);
+    }
+    return true;
 }
 
 /* A recorded operation, such as c1.3, may be asked for again, and has no limit. */
@@ -223,9 +225,10 @@ static bool check_read(struct parser *p, const struct statement *s) {
 }
 
 static bool check_commands(struct parser *p, const struct statement *s) {
-    const struct scenario_item *items = scenario_items(p->scenario, s);
-    for (uint32_t i = 0; i < s->item_count; i++)
-        if (!check_command(p, items[i].name, p->reader.line)) return false;
+    if (s->has_option && p->commands.count == 0)
+        return reader_complain(&p->reader, p->reader.name_at, "no line above proposes a command");
+    for (uint32_t i = 0; i < statement_command_count(s); i++)
+        if (!check_command(p, scenario_command(p->scenario, s, i), p->reader.name_at)) return false;
     return true;
 }
 
@@ -241,24 +244,19 @@ static bool check_entries(struct parser *p, const struct statement *s) {
 
 static bool check_names(struct parser *p, const struct statement *s) {
     switch (s->form) {
-    case FORM_PROPOSE: return check_session(p, s) && check_new_command(p, s);
+    case FORM_PROPOSE: return add_commands(p, s) && check_session(p, s);
     case FORM_OPEN:
     case FORM_READ: return check_new_name(p, s);
     case FORM_REPLY_READ:
     case FORM_READ_PENDING:
     case FORM_READ_REFUSED:
+    case FORM_READ_SERVED:
     case FORM_READ_NOTHING: return check_read(p, s);
-    case FORM_READ_VALUE: return check_read(p, s) && check_command(p, s->name, p->reader.name_at);
-    case FORM_LOG_HAS:
-    case FORM_REPLY:
-    case FORM_COMMITTED:
-    case FORM_ACKNOWLEDGED:
-    case FORM_REFUSED:
-    case FORM_EXPIRED:
-    case FORM_LOST: return check_command(p, s->name, p->reader.name_at);
+    case FORM_READ_VALUE: return check_read(p, s) && check_commands(p, s);
     case FORM_LOG: return check_entries(p, s);
+    case FORM_REPLY:
     case FORM_APPLIED: return check_commands(p, s);
-    default: return true; /* The others name nothing. */
+    default: return !statement_has(s, TRAIT_EACH_COMMAND) || check_commands(p, s);
     }
 }
 
@@ -400,7 +398,7 @@ static bool check_line(struct parser *p, const struct statement *s) {
         return reader_complain(r, r->line, "nothing follows 'expect %s'",
                                p->end == FORM_VIOLATION ? "violation"
                                                         : grammar_table[p->end].pattern);
-    if (p->has_liveness && s->clause != CLAUSE_EXPECT && s->clause != CLAUSE_REFUTE)
+    if (p->has_liveness && s->clause != CLAUSE_EXPECT)
         return reader_complain(r, r->line, "only expectations may follow 'liveness'");
     if (is_head && p->has_action)
         return reader_complain(r, r->line, "this statement must come before all actions");
@@ -408,16 +406,10 @@ static bool check_line(struct parser *p, const struct statement *s) {
         return reader_complain(r, r->line, "this statement needs 'mode timed'");
     if (!r->is_manual && (s->form == FORM_HOLD || s->ticked != 0))
         return reader_complain(r, r->line, "this statement needs 'mode manual'");
-    if (s->form == FORM_NO_GROWTH &&
-        (s->clause != CLAUSE_EXPECT || s->clause_us == 0 || s->hold_us != 0))
-        return reader_complain(r, r->line,
-                               "this condition has only the form 'expect no growth within TIME'");
+    if (statement_conflict(s) != NULL)
+        return reader_complain(r, r->line, "%s", statement_conflict(s));
     p->has_action = p->has_action || !is_head;
     if (statement_has(s, TRAIT_ENDING)) p->end = s->form;
-    if (p->end != FORM_NONE && s->hold_us != 0)
-        return reader_complain(
-            r, r->line,
-            "this expectation is about the whole run; let time pass before it, as in 'run 5s'");
     p->has_liveness = p->has_liveness || s->form == FORM_LIVENESS;
     return is_head ? check_head(p, s) : p->has_unread_line || check_names(p, s);
 }
@@ -431,7 +423,8 @@ static bool is_repaired_by(const struct reader *r, const char *word, struct text
     text_add(line, "%.*s%s%s", (int)(r->furthest - r->line), r->line, word,
              r->furthest + reader_word_length(r->furthest));
     reader_begin(&again, r->scenario, line->out);
-    return !line->is_cut && read_statement(&again, &(struct statement){0});
+    struct statement s = {0};
+    return !line->is_cut && read_statement(&again, &s) && statement_conflict(&s) == NULL;
 }
 
 /* A similar word is proposed only if it repairs the line. `repaired` then gets that line. */
@@ -460,7 +453,7 @@ static void suggest_let(const struct reader *r, struct text *out) {
     text_id name = 0;
     again.at = r->furthest;
     if (!is_repaired_by(r, "n1", &unused) || !argument_read_new_name(&again, "", &name)) return;
-    text_add(out, "%slet %s = leader  # in an earlier line: name a node\n",
+    text_add(out, "%slet %s = NODE  # in an earlier line, if that word is a name\n",
              out->length > 0 ? "\n" : "", scenario_text(r->scenario, name));
 }
 
@@ -586,7 +579,7 @@ void scenario_suggest(const char *text, size_t size, struct scenario_suggestions
 }
 
 bool scenario_parse_line(struct scenario *s, const char *line, struct scenario_error *error) {
-    struct reader r = {.node_count = NODE_MAX, .is_manual = true};
+    struct reader r = {.node_count = NODE_MAX};
     struct statement statement = {0};
     reader_begin(&r, s, line);
     if (read_statement(&r, &statement)) {

@@ -48,14 +48,12 @@ static void settle_until(struct player *p, const struct statement *s) {
     }
 }
 
-/* True if the condition has come to hold by then or, in mode manual, before nothing waits any more.
- */
-static bool run_until(struct player *p, const struct statement *s, uint64_t until_us) {
+/* Runs until the condition holds, but only up to that time or, in mode manual, while something waits. */
+static void run_until(struct player *p, const struct statement *s, uint64_t until_us) {
     const struct cluster *c = p->simulator->cluster;
     if (c->is_manual) settle_until(p, s);
     do kv_commands_poll(p, s);
     while (!c->is_manual && !condition_holds(p, s, NULL) && player_run_event(p, until_us));
-    return condition_holds(p, s, NULL);
 }
 
 /* ---- the liveness phase ---- */
@@ -173,27 +171,21 @@ static bool stays_met(struct player *p, const struct statement *s, uint64_t unti
     while (player_run_event(p, until_us)) {
         kv_commands_poll(p, s);
         if (p->has_ended) break;
-        if (condition_holds(p, s, NULL) == (s->clause == CLAUSE_REFUTE)) return false;
+        if (!condition_holds(p, s, NULL)) return false;
     }
     return true;
 }
 
-/* A lenient play ignores the result, but takes the same time. */
-static void expect(struct player *p, const struct statement *s) {
-    char is[300] = "";
+/* The condition must hold now, and for the time after `for`. A lenient play takes the same time. */
+static void require(struct player *p, const struct statement *s) {
+    char is[sizeof p->result->text] = "";
     struct text text = text_begin(is, sizeof is);
-    const bool is_end = s->form == FORM_VIOLATION || s->form == FORM_NO_VIOLATION;
-    if (is_end) conclude(p);
-    if (is_end) report_symptom(p);
-    const bool is_timed = !p->simulator->cluster->is_manual;
-    if (is_timed && s->clause_us != 0) run_until(p, s, after(p, s->clause_us));
-    else kv_commands_poll(p, s);
-    const bool lasts = is_timed && s->hold_us != 0 && !p->has_ended;
+    const bool lasts = !p->simulator->cluster->is_manual && s->hold_us != 0;
     const uint64_t from_us = now_us(p);
-    if (lasts && p->options->is_lenient) player_run(p, after(p, s->hold_us));
-    if (p->has_ended || p->options->is_lenient) return;
-    if (condition_holds(p, s, NULL) == (s->clause != CLAUSE_REFUTE)) {
-        if (!lasts || stays_met(p, s, after(p, s->hold_us))) return;
+    if (p->has_ended) return;
+    if (condition_holds(p, s, NULL)) {
+        if (lasts && p->options->is_lenient) player_run(p, after(p, s->hold_us));
+        if (!lasts || p->options->is_lenient || stays_met(p, s, after(p, s->hold_us))) return;
         text_add(&text, "after ");
         text_add_seconds(&text,
                          (now_us(p) - from_us) * p->written_us / player_us(p, p->written_us));
@@ -201,6 +193,18 @@ static void expect(struct player *p, const struct statement *s) {
     }
     condition_holds(p, s, &text);
     fail(p, PLAY_UNMET, is);
+}
+
+/* A lenient play ignores the result, but takes the same time. */
+static void expect(struct player *p, const struct statement *s) {
+    const bool is_end = s->form == FORM_VIOLATION || s->form == FORM_NO_VIOLATION;
+    if (is_end) conclude(p);
+    if (is_end) report_symptom(p);
+    const bool is_timed = !p->simulator->cluster->is_manual;
+    if (is_timed && s->clause_us != 0) run_until(p, s, after(p, s->clause_us));
+    else kv_commands_poll(p, s);
+    if (!p->options->is_lenient) require(p, s);
+    else if (is_timed && s->hold_us != 0 && !p->has_ended) player_run(p, after(p, s->hold_us));
 }
 
 static void expect_no_growth(struct player *p, const struct statement *s) {
@@ -212,8 +216,6 @@ static void expect_no_growth(struct player *p, const struct statement *s) {
 
 /* The role after `tick` is resolved once, and those of the condition after each step. */
 static void wait_until(struct player *p, const struct statement *written) {
-    char is[300] = "";
-    struct text text = text_begin(is, sizeof is);
     struct statement s = *written, ticked = {.node = written->ticked};
     const char *problem = player_resolve(p, &ticked);
     if (problem != NULL) {
@@ -221,9 +223,8 @@ static void wait_until(struct player *p, const struct statement *written) {
         return;
     }
     s.ticked = ticked.node;
-    if (run_until(p, &s, after(p, s.clause_us)) || p->has_ended) return;
-    condition_holds(p, &s, &text);
-    fail(p, PLAY_UNMET, is);
+    run_until(p, &s, after(p, s.clause_us));
+    require(p, &s);
 }
 
 /* Returns NULL, or why the roles of the statement keep it from having any effect. */
@@ -258,17 +259,15 @@ static const char *act_once(struct player *p, const struct statement *written) {
     }
 }
 
-/* An action for a set of nodes is possible if it is so for any of them, like `crash all`. */
+/* An action for a set of nodes is possible if it is so for any of them, like `crash all`. A list of
+ * commands needs all of them. */
 static const char *act(struct player *p, const struct statement *written) {
-    const node_set nodes = player_each_node(p, written);
-    if (nodes == 0) return act_once(p, written);
-    struct statement one = *written;
+    struct statement one;
     const char *problem = NULL;
     bool is_possible = false;
-    FOR_EACH_NODE (id, nodes) {
-        if (p->has_ended) break;
-        one.node = id;
+    for (struct case_cursor at = {0}; !p->has_ended && player_next_case(p, written, &at, &one);) {
         problem = act_once(p, &one);
+        if (problem != NULL && statement_has(written, TRAIT_EACH_COMMAND)) return problem;
         is_possible |= problem == NULL;
     }
     return is_possible ? NULL : problem;
@@ -294,7 +293,7 @@ static void play(struct player *p, const struct statement *s) {
         expect_no_growth(p, s);
         return;
     }
-    if (s->clause == CLAUSE_EXPECT || s->clause == CLAUSE_REFUTE) {
+    if (s->clause == CLAUSE_EXPECT) {
         expect(p, s);
         return;
     }

@@ -16,7 +16,7 @@ static const struct argument *argument_at(const char *element) {
     return isupper((unsigned char)*element) ? argument_find(element, strcspn(element, " ]")) : NULL;
 }
 
-/* True if an argument of the optional part at `pattern` is given. */
+/* True if an argument of the optional part at `pattern` is given, or if that part has only words. */
 static bool is_part_given(const char *pattern, const struct statement *s) {
     while (*pattern != ']') {
         const struct argument *a = argument_at(pattern);
@@ -24,7 +24,7 @@ static bool is_part_given(const char *pattern, const struct statement *s) {
         pattern += strcspn(pattern, " ]");
         pattern += *pattern == ' ';
     }
-    return false;
+    return true;
 }
 
 static void print_pattern(const struct scenario *scenario, const struct statement *s,
@@ -54,7 +54,6 @@ static void print_clause(const struct scenario *scenario, const struct statement
     case CLAUSE_AT: text_add(out, "at "); break;
     case CLAUSE_AFTER: text_add(out, "after "); break;
     case CLAUSE_EXPECT: text_add(out, "expect "); return;
-    case CLAUSE_REFUTE: text_add(out, "expect not "); return;
     case CLAUSE_UNTIL:
         text_add(out, s->ticked != 0 ? "tick " : "run");
         if (s->ticked != 0) argument_print_node(scenario, s->ticked, out);
@@ -68,6 +67,7 @@ static void print_clause(const struct scenario *scenario, const struct statement
 void scenario_print_statement(const struct scenario *s, const struct statement *statement,
                               struct text *out) {
     print_clause(s, statement, out);
+    if (statement->is_negated) text_add(out, "not ");
     print_pattern(s, statement, grammar_table[statement->form].pattern, out);
     bool is_until = statement->clause == CLAUSE_UNTIL && statement->ticked == 0;
     bool has_time = statement->clause_us != 0 && (is_until || statement->clause == CLAUSE_EXPECT);

@@ -3,9 +3,7 @@
 
 #include "known_bug_signatures.h"
 
-static bool is_expectation(const struct statement *s) {
-    return s->clause == CLAUSE_EXPECT || s->clause == CLAUSE_REFUTE;
-}
+static bool is_expectation(const struct statement *s) { return s->clause == CLAUSE_EXPECT; }
 
 /* `run until` and `tick` count as actions, because they advance the cluster. */
 static bool is_action(const struct statement *s) {

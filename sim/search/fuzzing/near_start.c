@@ -118,8 +118,7 @@ static bool is_general(const struct scenario *s, const struct campaign *c) {
 
 /* An expectation describes the unedited run, so only the time that it waits remains. */
 static bool has_effect(const struct statement *s) {
-    if (s->clause == CLAUSE_EXPECT || s->clause == CLAUSE_REFUTE)
-        return s->clause_us + s->hold_us != 0;
+    if (s->clause == CLAUSE_EXPECT) return s->clause_us + s->hold_us != 0;
     return s->form != FORM_NONE || s->clause != CLAUSE_PLAIN;
 }
 

@@ -28,7 +28,6 @@ void scenario_place(const struct scenario_report *report, struct text *out) {
 /* The condition without `expect`, `run until` and `within`. */
 static void add_condition(const struct scenario_report *report, struct text *out) {
     struct statement condition = *scenario_failed_statement(report);
-    text_add(out, condition.clause == CLAUSE_REFUTE ? "not " : "");
     condition.clause = CLAUSE_PLAIN;
     condition.clause_us = 0;
     scenario_print_statement(report->job->scenario, &condition, out);

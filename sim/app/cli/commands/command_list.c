@@ -253,9 +253,8 @@ static void list_statements(void) {
     list_forms(KIND_ACTION, "actions; `at TIME` or `after TIME` may precede them");
     list_forms(
         KIND_CONDITION,
-        "conditions, after `expect`, `expect not`, `run until` or, in manual mode, `tick NODE "
-        "until`; `within TIME` may follow in timed mode, where `run until` requires it, and `for "
-        "TIME` after an expectation that must last");
+        "conditions, after `expect`, `run until` or, in manual mode, `tick NODE until`; `not` may "
+        "precede them, and in timed mode `within TIME` and `for TIME` may follow");
     puts("clauses, and roles; a role or a name of `let` may stand for a node or a set");
     for (const struct grammar_row *row = grammar_words; row->pattern != NULL; row++)
         explanation_print_form(row);

@@ -83,7 +83,8 @@ static void look_up_terms(struct lookup *l) {
 const char *explanation_argument_kind(const char *name, size_t length) {
     static const char *const kinds[][2] = {{"SOURCE", "NODE"},     {"OTHER", "SET"},
                                            {"JOINT", "joint"},     {"STEADY", "steady"},
-                                           {"GARBAGE", "garbage"}, {"SHORT", "short"}};
+                                           {"GARBAGE", "garbage"}, {"SHORT", "short"},
+                                           {"AMOUNT", "VALUE"},    {"CRASH", "power-loss|kill"}};
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
         if (strlen(kinds[i][0]) == length && memcmp(kinds[i][0], name, length) == 0)
             return kinds[i][1];
@@ -108,11 +109,22 @@ void explanation_print_form(const struct grammar_row *row) {
     printf("    %-31s  # %s\n", row->example, row->meaning);
 }
 
+/* An argument may be printed as the words that it allows. */
+static bool has_choice(struct lookup *l, const char *kind) {
+    for (size_t length; kind != NULL && islower((unsigned char)*kind);
+         kind += length + (kind[length] == '|')) {
+        length = strcspn(kind, "|");
+        if (matches(l, kind, length)) return true;
+    }
+    return false;
+}
+
 /* A pattern matches by each of its words, and by its beginning, such as "run until". */
 static bool has_word(struct lookup *l, const char *pattern) {
     for (const char *at = pattern; *at != 0; at += strspn(at, " []")) {
         const char *word = at;
         at += strcspn(at, " ]");
+        if (has_choice(l, explanation_argument_kind(word, (size_t)(at - word)))) return true;
         if (!islower((unsigned char)*word)) continue;
         if (matches(l, word, (size_t)(at - word)) || matches(l, pattern, (size_t)(at - pattern)))
             return true;

@@ -37,6 +37,9 @@ static const char *const events[] = {"",         "timer",      "sync", "snapshot
 /* These are in the order of enum client_wait. */
 static const char *const waits[] = {"", "open", "command", "read", "earlier-command", NULL};
 static const char *const rounds[] = {"", "isolation", "cut", "restart", "transfer", "calm", NULL};
+/* In the order of enum crash_kind, and of enum relation. */
+static const char *const crash_kinds[] = {"", "power-loss", "kill", NULL};
+static const char *const relations[] = {"", "==", "!=", ">=", "<=", ">", "<", NULL};
 
 /* ---- fields ---- */
 
@@ -58,14 +61,20 @@ static bool is_set_long(const struct argument *a, const struct statement *s) {
 static bool read_node(struct reader *r, const struct argument *a, struct statement *s) {
     const bool takes_set =
         grammar_table[s->form].kind == KIND_CONDITION || statement_has(s, TRAIT_EACH);
-    if (takes_set && a->offset == offsetof(struct statement, node))
-        return argument_read_nodes(r, a->what, &s->node);
-    return argument_read_node(r, a->what, FIELD(node_id, a, s));
+    if (!takes_set || a->offset != offsetof(struct statement, node))
+        return argument_read_node(r, a->what, FIELD(node_id, a, s));
+    if (argument_read_nodes(r, a->what, &s->node)) return true;
+    /* Nodes in braces need the field `set`, which a configuration has taken. */
+    if (*r->at != '{' || strstr(grammar_table[s->form].pattern, " SET") != NULL) return false;
+    s->node = SCENARIO_LISTED;
+    return argument_read_set(r, a->what, &s->set, &s->set_aliases);
 }
 
 static void print_node(const struct scenario *scenario, const struct argument *a,
                        const struct statement *s, struct text *out) {
-    argument_print_node(scenario, *CONST_FIELD(node_id, a, s), out);
+    const node_id id = *CONST_FIELD(node_id, a, s);
+    if (id == SCENARIO_LISTED) argument_print_set(scenario, s->set, s->set_aliases, out);
+    else argument_print_node(scenario, id, out);
 }
 
 static bool read_label(struct reader *r, const struct argument *a, struct statement *s) {
@@ -96,14 +105,7 @@ static void print_set(const struct scenario *scenario, const struct argument *a,
     argument_print_set(scenario, *CONST_FIELD(node_set, a, s), aliases_of(a, s), out);
 }
 
-/* The ends of links are a set, in which a single node needs no braces. */
-static bool read_ends(struct reader *r, const struct argument *a, struct statement *s) {
-    node_id id = 0;
-    if (!reader_node(r, a->what, &id)) return read_set(r, a, s);
-    *FIELD(node_set, a, s) = node_bit(id);
-    return true;
-}
-
+/* At the end of a link, a single node is printed without braces. */
 static void print_ends(const struct scenario *scenario, const struct argument *a,
                        const struct statement *s, struct text *out) {
     const node_set ids = *CONST_FIELD(node_set, a, s);
@@ -189,6 +191,7 @@ static bool read_rate(struct reader *r, const struct argument *a, struct stateme
     reader_skip_blanks(r);
     const char *begin = r->at;
     bool is_rate = reader_number(r, RATE_MAX, a->what, &s->rate) && s->rate > 0;
+    reader_skip_blanks(r);
     if (is_rate && strncmp(r->at, "/s", 2) == 0) {
         r->at += 2;
         return true;
@@ -276,14 +279,27 @@ static bool read_word(struct reader *r, const struct argument *a, struct stateme
         return reader_expect(r, a->what);
     }
     r->at += length;
-    s->word = word;
+    *FIELD(uint8_t, a, s) = word;
     return true;
+}
+
+/* A relation needs no blank after it, so the longer ones come first in their list. */
+static bool read_relation(struct reader *r, const struct argument *a, struct statement *s) {
+    reader_skip_blanks(r);
+    for (uint8_t i = 1; a->words[i] != NULL; i++) {
+        reader_suggest(r, a->words[i]);
+        if (strncmp(r->at, a->words[i], strlen(a->words[i])) != 0) continue;
+        r->at += strlen(a->words[i]);
+        s->word = i;
+        return true;
+    }
+    return reader_expect(r, a->what);
 }
 
 static void print_word(const struct scenario *scenario, const struct argument *a,
                        const struct statement *s, struct text *out) {
     (void)scenario;
-    text_add(out, "%s", a->words[s->word]);
+    text_add(out, "%s", a->words[*CONST_FIELD(uint8_t, a, s)]);
 }
 
 static bool read_check(struct reader *r, const struct argument *a, struct statement *s) {
@@ -375,6 +391,21 @@ static bool read_value(struct reader *r, const struct argument *a, struct statem
     return reader_keep_text(r, r->at, length, FIELD(text_id, a, s));
 }
 
+/* The value of a setting is kept without the blanks that may precede its units. */
+static bool read_amount(struct reader *r, const struct argument *a, struct statement *s) {
+    char value[SCENARIO_LINE_MAX + 1];
+    struct text t = text_begin(value, sizeof value);
+    if (reader_is_at_end(r)) return reader_expect(r, a->what);
+    do {
+        const size_t length = strcspn(r->at, " \t#");
+        text_add_bytes(&t, r->at, length);
+        r->at += length;
+    } while (isdigit((unsigned char)value[0]) && isdigit((unsigned char)r->at[-1]) &&
+             !reader_is_at_end(r) && (isalpha((unsigned char)*r->at) || *r->at == '%'));
+    s->value = scenario_add_text(r->scenario, value, t.length);
+    return true;
+}
+
 /* ---- the table ---- */
 
 const struct argument argument_table[] = {
@@ -386,9 +417,9 @@ const struct argument argument_table[] = {
      print_set, has_members},
     {"OTHER", offsetof(struct statement, other), "a set of nodes such as {n3 n4}", NULL, read_set,
      print_set, has_members},
-    {"FROM", offsetof(struct statement, set), "a node or a set of nodes", NULL, read_ends,
+    {"FROM", offsetof(struct statement, set), "a node or a set of nodes", NULL, read_set,
      print_ends, has_members},
-    {"TO", offsetof(struct statement, other), "a node or a set of nodes", NULL, read_ends,
+    {"TO", offsetof(struct statement, other), "a node or a set of nodes", NULL, read_set,
      print_ends, has_members},
     {"LABEL", offsetof(struct statement, name), "a new name such as old", NULL, read_label,
      print_text, is_set_word},
@@ -412,6 +443,10 @@ const struct argument argument_table[] = {
      read_word, print_word, is_set_byte},
     {"ROLE", offsetof(struct statement, word), "follower, pre-candidate, candidate or leader",
      argument_roles, read_word, print_word, is_set_byte},
+    {"CRASH", offsetof(struct statement, crash_kind), "power-loss, kill", crash_kinds, read_word,
+     print_word, is_set_byte},
+    {"RELATION", offsetof(struct statement, word), "a relation such as == or >=", relations,
+     read_relation, print_word, is_set_byte},
     {"ROUND", offsetof(struct statement, word), "isolation, cut, restart, transfer or calm", rounds,
      read_word, print_word, is_set_byte},
     {"EVENT", offsetof(struct statement, word), "timer, sync, snapshot, continue or disconnect",
@@ -456,6 +491,8 @@ const struct argument argument_table[] = {
      NULL, read_value, print_text, is_set_word},
     {"VALUE", offsetof(struct statement, value), "a value", NULL, read_value, print_text,
      is_set_word},
+    {"AMOUNT", offsetof(struct statement, value), "a value", NULL, read_amount, print_text,
+     is_set_word},
     {"KEY", offsetof(struct statement, key), "a key such as k1", NULL, argument_read_key,
      argument_print_key, is_set_word},
     {"WATCH", offsetof(struct statement, watch), "a watch such as w1", NULL, argument_read_watch,
@@ -469,8 +506,9 @@ const struct argument argument_table[] = {
     {"RESULT", offsetof(struct statement, word), "pending, ok, mismatch, refused or unknown",
      results, read_word, print_word, is_set_byte},
     {"NAMES", 0, "names", NULL, argument_read_names, argument_print_names, argument_has_items},
-    {"COMMANDS", 0, "commands such as \"x=1\"", NULL, argument_read_commands, argument_print_names,
-     argument_has_items},
+    {"COMMANDS", offsetof(struct statement, name),
+     "commands such as \"x=1\" \"y=2\", or a range such as \"x=1\"..\"x=9\"", NULL,
+     argument_read_commands, argument_print_commands, is_set_word},
     {"SHARES", 0, "faults such as loss 2%", NULL, argument_read_shares, argument_print_shares,
      argument_has_items},
     {"ENTRY", 0, "an entry as term/index, such as 2/4", NULL, argument_read_entry,

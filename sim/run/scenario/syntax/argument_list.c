@@ -4,11 +4,13 @@
 
 #include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "argument_node.h"
 #include "base/common/choice_table.h"
 #include "base/common/migration/name_migration.h"
+#include "run/scenario/client_history.h"
 
 typedef unsigned long long ull; /* For printf. */
 
@@ -46,17 +48,77 @@ static bool read_item_command(struct reader *r, struct scenario_item *item) {
     return reader_command(r, "a command such as \"x=1\"", &item->name);
 }
 
+/* "x=1".."x=9": the two ends differ only in one number. The first end is the statement's last item. */
+static bool read_range(struct reader *r, struct statement *s) {
+    char first[SCENARIO_LINE_MAX + 1], name[SCENARIO_LINE_MAX + 1], *suffix;
+    struct scenario_item end = {0};
+    const char *begin = r->at;
+    const uint32_t place = s->item_first + s->item_count - 1;
+    if (!read_item_command(r, &end) || r->scenario->has_failed) return false;
+    snprintf(first, sizeof first, "%s", scenario_text(r->scenario, r->scenario->items[place].name));
+    const char *last = scenario_text(r->scenario, end.name);
+    int prefix = 0;
+    while (first[prefix] != 0 && first[prefix] == last[prefix]) prefix++;
+    while (prefix > 0 && isdigit((unsigned char)first[prefix - 1])) prefix--;
+    const ull from = strtoull(first + prefix, &suffix, 10);
+    const ull to = strtoull(last + prefix, NULL, 10);
+    const int width = (int)(suffix - first) - prefix;
+    snprintf(name, sizeof name, "%.*s%0*llu%s", prefix, first, width, to, suffix);
+    if (!isdigit((unsigned char)first[prefix]) || from >= to || strcmp(name, last) != 0)
+        return reader_complain(r, begin,
+                               "the ends of a range differ only in one rising number, as in "
+                               "\"x=1\"..\"x=9\"");
+    if (to - from > CLIENT_HISTORY_COMMANDS_MAX ||
+        s->item_count + (to - from) > CLIENT_HISTORY_COMMANDS_MAX)
+        return reader_complain(r, begin, "a scenario has at most %u named commands",
+                               (unsigned)CLIENT_HISTORY_COMMANDS_MAX);
+    r->scenario->items[place].count = to - from;
+    for (ull number = from; number++ < to;) {
+        snprintf(name, sizeof name, "%.*s%0*llu%s", prefix, first, width, number, suffix);
+        end.name = scenario_add_text(r->scenario, name, strlen(name));
+        keep_item(r, s, &end);
+    }
+    return true;
+}
+
+static bool is_at_command(struct reader *r) {
+    r->at += *r->at == ',';
+    reader_skip_blanks(r);
+    return r->at[0] == '"' || (r->at[0] == 'c' && isdigit((unsigned char)r->at[1]));
+}
+
 bool argument_read_commands(struct reader *r, const struct argument *a, struct statement *s) {
     (void)a;
-    return read_list(r, s, read_item_command);
+    s->has_option = grammar_table[s->form].kind == KIND_CONDITION &&
+                    statement_has(s, TRAIT_EACH_COMMAND) && reader_take(r, "all");
+    if (s->has_option) return true;
+    do {
+        struct scenario_item item = {0};
+        if (!read_item_command(r, &item)) return false;
+        const bool is_range = !reader_is_at_end(r) && *r->at == '.' && reader_take(r, "..");
+        if (s->name == 0) s->name = item.name;
+        if (s->item_count == 0 && !is_range && !is_at_command(r)) return true;
+        keep_item(r, s, &item);
+        if (is_range && !read_range(r, s)) return false;
+    } while (is_at_command(r));
+    return true;
+}
+
+void argument_print_commands(const struct scenario *scenario, const struct argument *a,
+                             const struct statement *s, struct text *out) {
+    if (s->item_count > 0) argument_print_names(scenario, a, s, out);
+    else text_add(out, "%s", s->has_option ? "all" : scenario_text(scenario, s->name));
 }
 
 void argument_print_names(const struct scenario *scenario, const struct argument *a,
                           const struct statement *s, struct text *out) {
     (void)a;
     const struct scenario_item *items = scenario_items(scenario, s);
-    for (uint32_t i = 0; i < s->item_count; i++)
+    for (uint64_t i = 0; i < s->item_count; i += 1 + items[i].count) {
         text_add(out, "%s%s", i == 0 ? "" : " ", scenario_text(scenario, items[i].name));
+        if (items[i].count > 0)
+            text_add(out, "..%s", scenario_text(scenario, items[i + items[i].count].name));
+    }
 }
 
 /* Selects the names of the rows of the kind FAULT. */
@@ -71,7 +133,7 @@ bool argument_read_percent(struct reader *r, uint64_t *out) {
     static const char what[] = "a probability such as 2%";
     reader_skip_blanks(r);
     const char *begin = r->at;
-    if (reader_number(r, 100, what, out) && *r->at == '%') {
+    if (reader_number(r, 100, what, out) && !reader_is_at_end(r) && *r->at == '%') {
         r->at++;
         return true;
     }

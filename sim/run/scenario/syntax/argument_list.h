@@ -19,7 +19,8 @@ bool argument_read_entries(struct reader *r, const struct argument *a, struct st
 /* A single entry. */
 bool argument_read_entry(struct reader *r, const struct argument *a, struct statement *s);
 
-/* Names and commands. */
+void argument_print_commands(const struct scenario *scenario, const struct argument *a,
+                             const struct statement *s, struct text *out);
 void argument_print_names(const struct scenario *scenario, const struct argument *a,
                           const struct statement *s, struct text *out);
 void argument_print_shares(const struct scenario *scenario, const struct argument *a,

@@ -26,7 +26,7 @@ static bool read_alias(struct reader *r, bool may_be_set, node_id *out) {
     const size_t length = name_length(r->at);
     const node_id alias = scenario_find_alias(s, r->at, length);
     if (alias == 0) {
-        for (node_id role = SCENARIO_LEADER; role < SCENARIO_FIRST_NAME; role++)
+        for (node_id role = SCENARIO_LEADER; role < SCENARIO_LISTED; role++)
             if (may_be_set || !scenario_is_set(s, role)) reader_suggest(r, scenario_alias(s, role));
         return false;
     }
@@ -47,12 +47,13 @@ bool argument_read_nodes(struct reader *r, const char *what, node_id *out) {
 bool argument_read_set(struct reader *r, const char *what, node_set *ids, alias_set *aliases) {
     node_id id = 0;
     *ids = *aliases = 0;
-    if (read_alias(r, true, &id)) {
+    if (argument_read_nodes(r, what, &id)) {
+        *ids = id <= NODE_MAX ? node_bit(id) : 0;
         *aliases = alias_bit(id);
         return true;
     }
-    if (*r->at != '{') return reader_expect(r, what);
-    for (r->at++; !reader_take(r, "}");) {
+    if (*r->at != '{') return false;
+    for (r->at++; !reader_take(r, "}"); r->at += *r->at == ',') {
         const char *begin = r->at;
         if (!read_alias(r, true, &id) && !reader_node(r, "a node such as n2", &id)) return false;
         if (id <= NODE_MAX) *ids |= node_bit(id);

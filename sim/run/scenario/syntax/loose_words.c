@@ -6,6 +6,7 @@
 
 #include "base/common/spelling.h"
 #include "base/common/text.h"
+#include "run/scenario/grammar_words.h"
 
 /* ---- meanings ---- */
 
@@ -15,8 +16,8 @@ static const char *const translations[][2] = {
     {"heartbeat", "tick-heartbeat"},
     {"settle", "stabilize drain quiesce"},
     {"deliver", "replicate send deliver-msgs"},
-    {"run", "tick wait sleep advance step"},
-    {"crash", "kill fail"},
+    {"run", "tick wait await sleep advance step"},
+    {"crash", "fail"},
     {"restart", "recover reboot revive start"},
     {"pause", "freeze suspend"},
     {"resume", "unpause unfreeze"},
@@ -27,7 +28,6 @@ static const char *const translations[][2] = {
     {"loss", "drop lose"},
     {"latency", "delay slow"},
     {"propose", "append submit put write"},
-    {"load", "repeat loop"},
     {"read", "get"},
     {"sync", "fsync flush"},
     {"snapshot", "compact"},
@@ -38,6 +38,12 @@ static const char *const translations[][2] = {
     {"cluster", "add-nodes nodes servers"},
     {"expect", "assert check verify require"},
     {"any", "one exists elected"},
+    {"no", "none"},
+    {"all", "every everything everyone packets messages"},
+    {"leader", "leads"},
+    {"acknowledged", "ack acked"},
+    {"served", "ok succeeds answered"},
+    {"refused", "rejected"},
     {"role", "state"},
     {"has", "contains"},
     {"alive", "up running"},
@@ -48,7 +54,7 @@ static const char *const translations[][2] = {
     {"append", "appendentries msgapp"},
     {"snapshot", "installsnapshot msgsnap"},
     {"==", "= equal equals same"},
-    {">=", "> least"},
+    {">=", "least"},
     {"->", "to =>"},
     {"--", "<-> between"},
 };
@@ -61,8 +67,20 @@ bool loose_word_is_in(const char *word, const char *text) {
 }
 
 bool loose_word_is_filler(const char *word) {
-    return loose_word_is_in(word, "a an the is are be has have of on in to from for by with and "
-                                  "that node server = == | ->");
+    return loose_word_is_in(word,
+                            "a an the is are be was has have of on in to from for by with and "
+                            "as that node nodes server set faults = == |");
+}
+
+/* A word that has a meaning of its own is no misspelling: `learner` is none of `leader`. */
+static bool has_meaning(const char *word) {
+    for (size_t i = 0; i < sizeof translations / sizeof translations[0]; i++)
+        if (loose_word_is_in(word, translations[i][1])) return true;
+    for (const struct grammar_row *row = grammar_words; row->pattern != NULL; row++)
+        if (loose_word_is_in(word, row->example)) return true;
+    for (int form = 0; form < FORM_COUNT; form++)
+        if (loose_word_is_in(word, grammar_table[form].pattern)) return true;
+    return false;
 }
 
 enum likeness loose_word_likeness(const char *word, const char *ours, size_t length) {
@@ -78,7 +96,8 @@ enum likeness loose_word_likeness(const char *word, const char *ours, size_t len
     if (shorter < 3 || word[0] != ours[0]) return LIKENESS_NONE;
     if (shorter >= STEM_MIN && memcmp(word, ours, shorter) == 0) return LIKENESS_SPELLING;
     const uint32_t most = shorter >= LONG_WORD ? 2 : 1;
-    return spelling_distance(word, own, ours, length) <= most ? LIKENESS_SPELLING : LIKENESS_NONE;
+    const bool is_close = spelling_distance(word, own, ours, length) <= most;
+    return is_close && !has_meaning(word) ? LIKENESS_SPELLING : LIKENESS_NONE;
 }
 
 /* ---- splitting ---- */
@@ -164,6 +183,10 @@ bool loose_words_read(const char *line, struct loose_words *out) {
         if (out->count == LOOSE_WORDS_MAX) return false;
         struct text t = text_begin(out->items[out->count], LOOSE_WORD_SIZE);
         line = take_word(line, &t);
+        if (strncmp(line, "..\"", 3) == 0) { /* A range of commands is one word. */
+            text_add(&t, "..");
+            line = take_word(line + 2, &t);
+        }
         if (t.is_cut) return false;
         if (t.length == 0) continue;
         out->count++;

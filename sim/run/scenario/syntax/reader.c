@@ -116,33 +116,24 @@ bool reader_complain(struct reader *r, const char *at, const char *format, ...) 
     return false;
 }
 
-/* The place of the word that is closest to what stands there; `count`: none is close. */
-static uint32_t closest(const struct reader *r, size_t length) {
-    uint32_t best = r->meant.count;
-    uint32_t least = length < 4 ? 2 : 3; /* Less than this many letters may differ. */
-    for (uint32_t i = 0; i < r->meant.count; i++) {
-        uint32_t d = spelling_distance(r->furthest, length, r->meant.words[i].text,
-                                       r->meant.words[i].length);
-        if (d >= least || d >= length) continue;
-        least = d;
-        best = i;
-    }
-    return best;
-}
-
 void reader_add_meant(const struct reader *r, struct text *out) {
     char word[LOOSE_WORD_SIZE];
     const size_t length = reader_word_length(r->furthest);
     snprintf(word, sizeof word, "%.*s", (int)length, r->furthest);
-    /* A misplaced `expect` is no misspelling of `elect`, and a set of nodes is none of a role. */
-    if (strcmp(word, "expect") == 0 || scenario_find_alias(r->scenario, r->furthest, length) != 0)
-        return;
-    if (word[0] == 'n' && isdigit((unsigned char)word[1])) return; /* n1 is none of `no`. */
-    uint32_t best = closest(r, length);
-    for (uint32_t i = r->meant.count; i-- > 0;)
-        if (loose_word_likeness(word, r->meant.words[i].text, r->meant.words[i].length) ==
-            LIKENESS_MEANING)
-            best = i;
+    for (char *at = word; *at != 0; at++) *at = (char)tolower((unsigned char)*at);
+    /* A set of nodes is no misspelling of a role. */
+    if (scenario_find_alias(r->scenario, r->furthest, length) != 0) return;
+    uint32_t best = r->meant.count, least = UINT32_MAX;
+    for (uint32_t i = 0; i < r->meant.count; i++) {
+        const char *ours = r->meant.words[i].text;
+        const size_t size = r->meant.words[i].length;
+        const enum likeness likeness = loose_word_likeness(word, ours, size);
+        const uint32_t distance =
+            likeness == LIKENESS_SPELLING ? spelling_distance(word, strlen(word), ours, size) : 0;
+        if (likeness == LIKENESS_NONE || distance >= least) continue;
+        least = distance;
+        best = i;
+    }
     if (best < r->meant.count)
         text_add_bytes(out, r->meant.words[best].text, r->meant.words[best].length);
 }
@@ -164,9 +155,11 @@ uint32_t reader_explain(const struct reader *r, const char *meant, struct text *
         text_add(out, "%s", r->complaint);
         return (uint32_t)(r->complaint_at - r->line) + 1;
     }
-    size_t length = reader_word_length(r->furthest);
+    const char *quote = *r->furthest == '"' ? strchr(r->furthest + 1, '"') : NULL;
+    const size_t length =
+        quote != NULL ? (size_t)(quote + 1 - r->furthest) : reader_word_length(r->furthest);
     /* Such a character may be invisible, or look like the expected one. */
-    for (const char *at = r->furthest; at < r->furthest + length; at++) {
+    for (const char *at = r->furthest; quote == NULL && at < r->furthest + length; at++) {
         if ((unsigned char)*at < 0x80) continue;
         text_add(out, "the character U+%04X is not valid here; statements are written in ASCII",
                  text_code_point(at));

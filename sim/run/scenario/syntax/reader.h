@@ -23,7 +23,7 @@ struct reader {
     const char *line, *at; /* The line ends with a 0; borrowed. */
     struct scenario *scenario;
     node_id node_count; /* Nodes that exist: n1, n2, ... */
-    bool is_manual;     /* No time passes: `run until` needs no `within`. */
+    bool is_manual;     /* No time passes. */
     bool is_brief;      /* Nothing that was expected is noted, which takes most of the time. */
     const char *furthest;
     struct reader_words expected;   /* There: words, or what they stand for. */

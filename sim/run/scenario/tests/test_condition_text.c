@@ -12,6 +12,8 @@ static const char common[] =
 
 #define CONVERGE "heartbeat n1\nsettle\n"
 #define REFUSED "propose n2 \"y=1\"\n"
+#define WHOLE                                                                                      \
+    "; this line compares the whole history: to allow other commands, put `has` before the list"
 #define COMMIT(n) "propose n1 \"x=" #n "\"\nsettle\n"
 
 static const struct {
@@ -47,7 +49,15 @@ static const struct {
      COMMIT(2) COMMIT(3) COMMIT(4) COMMIT(5) COMMIT(6) COMMIT(7) COMMIT(8) COMMIT(9)
          COMMIT(10) "expect applied n1 \"x=1\" \"x=2\" \"x=3\" \"x=4\" \"x=5\" \"x=6\" \"x=7\" "
                     "\"x=8\" \"x=9\" \"x=1\"",
-     "n1 has executed the first 5 of them, and then \"x=6\" \"x=7\" \"x=8\" \"x=9\" \"x=10\""},
+     "n1 has executed the first 5 of them, and then \"x=6\" \"x=7\" \"x=8\" \"x=9\" "
+     "\"x=10\"" WHOLE},
+    {"", COMMIT(2) "expect applied n1 \"x=2\"", "n1 has executed \"x=1\" \"x=2\"" WHOLE},
+    {"", "expect applied all has \"x=1\"", "n2 has not executed \"x=1\""},
+    {"", "expect not applied all has all", "n1 has executed \"x=1\""},
+    {"", REFUSED "expect acknowledged all", "\"y=1\" was refused, not acknowledged"},
+    {"", REFUSED "expect not refused \"x=1\" \"y=1\"", "\"y=1\" was refused, not acknowledged"},
+    {"", "crash n1\nexpect leader != n1", "no live node leads"},
+    {"", "tick n1 until not leader n1", "n1 leads term 1"},
 };
 
 Test(condition_text, a_failure_shows_the_values_that_differ) {

@@ -37,7 +37,8 @@ static bool is_same(const struct scenario *s, const struct statement *a, const s
         a->count == b->count && a->size_max == b->size_max && a->time_us == b->time_us &&
         a->set == b->set && a->other == b->other && a->set_aliases == b->set_aliases &&
         a->other_aliases == b->other_aliases && a->hold_us == b->hold_us &&
-        a->ticked == b->ticked && a->item_count == b->item_count;
+        a->ticked == b->ticked && a->is_negated == b->is_negated &&
+        a->crash_kind == b->crash_kind && a->item_count == b->item_count;
     if (!has_same_numbers || !is_same_text(s, a->comment, t, b->comment)) return false;
     if (!is_same_text(s, a->name, t, b->name) || !is_same_text(s, a->value, t, b->value))
         return false;
@@ -110,7 +111,7 @@ static node_set draw_set(void) {
     return random_next(&random_state) & random_next(&random_state) & ~(node_set)1;
 }
 
-static alias_set draw_roles(void) { return below(2) * below(alias_bit(SCENARIO_FIRST_NAME)); }
+static alias_set draw_roles(void) { return below(2) * below(alias_bit(SCENARIO_LISTED)); }
 
 /* Times are whole numbers of some unit. */
 static uint64_t draw_time(void) {
@@ -161,6 +162,12 @@ static void draw_items(struct scenario *s, struct statement *out, const char *ar
     }
 }
 
+static void draw_commands(struct scenario *s, struct statement *out) {
+    draw_items(s, out, "COMMANDS");
+    out->name = scenario_command(s, out, 0);
+    if (out->item_count == 1) out->item_count = 0;
+}
+
 /* Fills the field of an argument, by its name. */
 static void draw_argument(struct scenario *s, struct statement *out, const struct argument *a) {
 #define IS(text) (strcmp(a->name, (text)) == 0)
@@ -183,6 +190,7 @@ static void draw_argument(struct scenario *s, struct statement *out, const struc
     else if (IS("RATE")) out->size_max = 1 + below(10000);
     else if (IS("TIME")) out->time_us = draw_time();
     else if (IS("CHECK")) out->word = (uint8_t)(1 + below(CHECK_COUNT));
+    else if (IS("CRASH")) out->crash_kind = draw_word(a->words);
     else if (a->words != NULL) out->word = draw_word(a->words);
     else if (IS("JOINT") || IS("STEADY") || IS("REDIRECTED") || IS("GARBAGE") || IS("SHORT") ||
              IS("MACHINE"))
@@ -193,7 +201,8 @@ static void draw_argument(struct scenario *s, struct statement *out, const struc
     else if (IS("SETTING")) out->name = draw_setting(s);
     else if (IS("NAME") || IS("OPERATION")) out->name = add_word(s, "max-", "");
     else if (IS("SIGNATURE")) out->value = add_word(s, "pre-vote/", "@on-timer");
-    else if (IS("VALUE")) out->value = add_word(s, "1ms..", "");
+    else if (IS("COMMANDS")) draw_commands(s, out);
+    else if (IS("VALUE") || IS("AMOUNT")) out->value = add_word(s, "1ms..", "");
     else if (IS("SESSION")) out->value = add_word(s, below(2) > 0 ? "s" : "7", "");
     else if (IS("READ")) out->value = add_word(s, "r", "");
     else if (a->offset == 0) draw_items(s, out, a->name);
@@ -226,10 +235,12 @@ static void draw_clause(struct statement *out) {
         if (out->clause != CLAUSE_PLAIN) out->clause_us = below(3) == 0 ? 0 : draw_time();
         return;
     case KIND_CONDITION:
-        out->clause = (enum clause[]){CLAUSE_EXPECT, CLAUSE_REFUTE, CLAUSE_UNTIL}[below(3)];
-        if (out->clause != CLAUSE_UNTIL) out->hold_us = below(2) * draw_time();
+        out->clause = below(2) == 0 ? CLAUSE_EXPECT : CLAUSE_UNTIL;
+        out->is_negated = below(2) == 0;
         if (out->clause == CLAUSE_UNTIL && below(2) == 0) out->ticked = draw_node();
-        else if (out->clause != CLAUSE_REFUTE) out->clause_us = below(3) == 0 ? 0 : draw_time();
+        if (out->ticked != 0) return;
+        out->hold_us = below(2) * draw_time();
+        out->clause_us = below(3) == 0 ? 0 : draw_time();
         return;
     }
 }
@@ -280,6 +291,16 @@ Test(scenario_text, files_keep_their_comments) {
         {"#\n#   two  words  \n", "#\n# two  words\n"},
         {"heal#1\ntimeout   n1 # 2\n\nheal #3", "heal        # 1\ntimeout n1  # 2\n\nheal  # 3\n"},
         {"at   20ms\nat 2000ms heal", "at 20ms\nat 2s heal\n"},
+        {"run 500 ms\nloss 5 %\nlatency 1 ms..2 s", "run 500ms\nloss 5%\nlatency 1ms..2s\n"},
+        {"set latency 1 ms..2 ms\nworkload rate 5 /s clients 1",
+         "set latency 1ms..2ms\nworkload rate 5/s clients 1\n"},
+        {"run until leader\nexpect term n1>1",
+         "run until leader any within 10s\nexpect term n1 > 1\n"},
+        {"partition n1 {n2, n3}\npause {leader n1}", "partition {n1} {n2 n3}\npause {n1 leader}\n"},
+        {"propose n1 \"a\", \"k08 v\" .. \"k11 v\" \"b\"\nexpect lost \"k09 v\"\nexpect not lost "
+         "all",
+         "propose n1 \"a\" \"k08 v\"..\"k11 v\" \"b\"\nexpect lost \"k09 v\"\nexpect not lost "
+         "all\n"},
         {"title \"a # b\"  # c", "title \"a # b\"  # c\n"},
         {"cluster 9\nwipe n1#a\n"
          "partition {n1 n2 n3 n4 n5 n6 n7} {n1 n2 n3 n4 n5 n6 n7 n8 n9}  #long\nheal #b",

@@ -23,33 +23,40 @@ Test(suggestion, the_first_one_is_what_was_meant) {
     static const struct {
         const char *guess, *meant;
     } cases[] = {
-        {"wait for leader", "run until leader any within 5s"},
-        {"mode manual\nwait for leader", "run until leader any"},
+        {"wait for leader", "run until leader"},
+        {"mode manual\nwait for leader", "run until leader"},
         {"wait 2 seconds", "run 2s"},
         {"propose \"x=1\"", "propose leader \"x=1\""},
         {"propose n1 x=1", "propose n1 \"x=1\""},
-        {"expect leader", "expect leader any"},
         {"expect one leader", "expect leader any"},
-        {"expect leader != n1", "expect not leader n1"},
+        {"expect leader is not n1", "expect not leader n1"},
+        {"wait for leader != n1", "run until leader != n1"},
+        {"expect never leader n1 within 2s", "expect not leader n1 for 2s"},
+        {"expect n1 is not down within 2s", "expect not down n1 within 2s"},
+        {"expect log n1 != n2", "expect not log n1 == n2"},
+        {"expect all applied \"x=1\"", "expect applied all has \"x=1\""},
+        {"read n1 r1\nread n2", "read n2 r2"},
+        {"read n1 r7\nexpect read fails within 2s", "expect not read r7 served for 2s"},
+        {"for i in 1..10: propose n1 \"x=$i\"", "propose n1 \"x=1\"..\"x=10\""},
+        {"propose \"x=1\"..\"x=5\"", "propose leader \"x=1\"..\"x=5\""},
+        {"kill n1", "crash n1 kill"},
+        {"power-loss all", "crash all power-loss"},
         {"expect n1 leader", "expect leader n1"},
         {"assert n1 is leader", "expect leader n1"},
         {"expect n2 is follower", "expect role n2 follower"},
         {"let old = leader\nexpect old follower", "expect role old follower"},
         {"expect n2 commit >= 10", "expect commit n2 >= 10"},
         {"expect n1.term >= 1", "expect term n1 >= 1"},
-        {"expect logs equal", "expect log n1 == n2"},
-        {"expect x == 1", "expect committed \"x=1\""},
-        {"expect not down n1 within 2s", "expect not down n1 for 2s"},
-        {"at 5s expect leader", "at 5s\nexpect leader any"},
+        {"at 5s expect leader", "at 5s\nexpect leader"},
         {"delay n1 -> n2 200ms", "latency n1 -> n2 200ms"},
         {"run 1s\nfaults loss 50%", "loss 50%"},
         {"run 1s\nset latency 100ms..200ms", "latency 100ms..200ms"},
-        {"repeat 10 {", "load n1 10"},
         {"crash n2 n3", "crash n2\ncrash n3"},
         {"elect all", "elect n1\nelect n2\nelect n3"},
-        {"restart old", "restart n1\n\nrestart all\n\nlet old = leader"},
-        {"isolate node 1 for 2s", "isolate n1\nrun 2s"},
-        {"at 100ms partition n1 | n2 n3", "at 100ms partition {n1} {n2 n3}"},
+        {"restart old", "let old = NODE"},
+        {"isolate node 1 for 2s", "isolate n1\nrun 2s\nheal"},
+        {"crash n2 for 2s", "crash n2\nrun 2s\nrestart n2"},
+        {"at 100ms partition n1 | n2 n3", "at 100ms partition n1 {n2 n3}"},
         {"partition {n1} {n2} {n3}", "partition {n1} {n2}\npartition {n3} rest"},
         {"cut * -> leader", "cut rest -> leader"},
         {"cut leader -> *", "cut leader -> rest"},
@@ -61,7 +68,6 @@ Test(suggestion, the_first_one_is_what_was_meant) {
         {"deliver n1 -> n3 RequestVote", "deliver n1 -> n3 vote"},
         {"drop packets from n1 to n2", "drop n1 -> n2 all"},
         {"transfer leadership to n2", "transfer leader -> n2"},
-        {"clock n2 +5s", "clock n2 jump 5s"},
         {"timeout peer 0", "timeout n1"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -77,6 +83,31 @@ Test(suggestion, a_line_that_resembles_no_statement_gets_none) {
                                         "a b c d e f g h i j k l m n o p q r s t"};
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)
         cr_expect_str_empty(suggest(lines[i]), "%s", lines[i]);
+}
+
+/* Each of these lines is close to a statement that means something else. */
+Test(suggestion, none_drops_a_word_or_invents_one) {
+    static const char *const lines[] = {"crash",
+                                        "run 2",
+                                        "repeat 10 {",
+                                        "wake n1",
+                                        "step n1",
+                                        "disk n1",
+                                        "heal n1 -> n2",
+                                        "delay n1 -> n2 for 2s",
+                                        "crash leader for 2s",
+                                        "crash n1 or n2",
+                                        "propose n1 10",
+                                        "expect logs equal",
+                                        "expect x == 1",
+                                        "expect role n1 learner",
+                                        "expect never leader n1",
+                                        "expect new leader within 2s",
+                                        "read n1 r1\nexpect read r1 pending or refused",
+                                        "for i in 1..3: crash n$i",
+                                        "for i in 1..3: propose n1 \"put k$i $i\""};
+    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)
+        cr_expect_str_empty(suggest(lines[i]), "%s gets\n%s", lines[i], suggest(lines[i]));
 }
 
 /* Goal: no form needs a rule of its own. Method: the verb of each action's example moves to the end. */
