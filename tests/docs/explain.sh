@@ -39,7 +39,7 @@ xargs -d '\n' -n 1 "$raftsim" explain <words >all || fail "a term or a statement
 lacks all ']('
 expect 0 "live quorum: " explain Live-Quorum
 expect 0 "settle {n1 n2}  # settle these nodes" explain settle
-expect 0 "run until CONDITION" explain 'run until'
+expect 0 "run until [not] CONDITION" explain 'run until'
 expect 0 "Rule: " explain transfer
 prints "In a scenario:"
 rejects "did you mean 'witness'?" explain witnes

@@ -71,6 +71,7 @@ A=1|||line 1: the command names no program
 ./probe|setup = ./probe|  [options]|line 5: '[options]' is indented
 ./probe|setup = ./probe \|  words|line 4: remove the final backslash
 ./probe >log|||line 1: no shell runs the command, so the program would get '>log'
+./probe “a b”|||line 1: U+201C only looks like
 ./probe 2>&1|||the program would get '2>&1'
 ./probe --home=$HOME|||the program would get '$HOME'
 ./probe|own-operations = compact # rarely||line 4: '# rarely' is part of the value of 'own-operations'

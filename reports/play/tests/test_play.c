@@ -133,14 +133,14 @@ Test(play, ends_with_a_violation) {
 
 /* Goal: a typed line has the whole language, and its `all` leaves out the lines that it replaces. */
 Test(play, takes_lists_and_negations) {
-    open_text("cluster 3\nelect n1\npropose n1 \"later\"\n");
+    open_text("mode manual\nelect n1\npropose n1 \"later\"\n");
     play_go(&play, 2);
     cr_assert(!play_take(&play, "expect acknowledged all"));
     cr_assert(play_take(&play, "propose leader \"x=1\"..\"x=3\""));
-    cr_assert(play_take(&play, "run until applied {n2 n3} has all"));
+    cr_assert(play_take(&play, "tick n1 until applied {n2 n3} has all"));
     cr_assert(play_take(&play, "crash n1 kill"));
-    cr_assert(play_take(&play, "run until not no leader"));
-    expect_answer(play_text, "run until not no leader within 10s\n");
+    cr_assert(play_take(&play, "run until not leader n1"));
+    expect_answer(play_text, "crash n1 kill\nrun until not leader n1\n");
     play_close(&play);
 }
 

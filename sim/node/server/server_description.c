@@ -211,6 +211,11 @@ static bool check_words(const struct description_entry *e, struct text *problem)
             if (is_text) warning_print("description", comment, e->line, at + 1, e->key);
             else text_add(problem, comment, e->line, at + 1, e->key);
             return is_text;
+        } else if (has_command(e) && text_is_typographic(at)) {
+            return description_fail(problem, e->line,
+                                    "U+%04X only looks like a blank, a dash or a quote; write that "
+                                    "in ASCII, or put it in quotes",
+                                    text_code_point(at));
         } else if (has_command(e) && is_for_shell(at)) {
             return description_fail(problem, e->line,
                                     "no shell runs the command, so the program would get '%.*s' as "

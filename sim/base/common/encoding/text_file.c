@@ -66,6 +66,10 @@ bool text_lines_next(struct text_lines *l) {
     return true;
 }
 
+bool text_is_typographic(const char *at) {
+    return strncmp(at, "\xc2\xa0", 2) == 0 || (strncmp(at, "\xe2\x80", 2) == 0 && at[2] != 0);
+}
+
 char *text_trim(char *text) {
     static const char blanks[] = " \t";
     if (text == NULL) return NULL;

@@ -30,4 +30,7 @@ bool text_lines_next(struct text_lines *lines);
 /* Removes the spaces and tabs around the text, in place. NULL stays NULL. */
 char *text_trim(char *text);
 
+/* True at a no-break space, or at a blank, dash or quote of U+2000 to U+203F, as word processors write them. */
+bool text_is_typographic(const char *at);
+
 #endif

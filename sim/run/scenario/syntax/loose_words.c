@@ -4,6 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/common/encoding/text_file.h"
 #include "base/common/spelling.h"
 #include "base/common/text.h"
 #include "run/scenario/grammar_words.h"
@@ -180,7 +181,9 @@ static void respell_last(struct loose_words *w) {
 bool loose_words_read(const char *line, struct loose_words *out) {
     out->count = 0;
     while (*line != 0 && *line != '#') {
-        if (out->count == LOOSE_WORDS_MAX) return false;
+        /* A word in another script, or a sign that is no ASCII, must not be dropped like punctuation. */
+        const bool is_foreign = (unsigned char)*line >= 0xc0 && !text_is_typographic(line);
+        if (out->count == LOOSE_WORDS_MAX || is_foreign) return false;
         struct text t = text_begin(out->items[out->count], LOOSE_WORD_SIZE);
         line = take_word(line, &t);
         if (strncmp(line, "..\"", 3) == 0) { /* A range of commands is one word. */
