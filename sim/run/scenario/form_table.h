@@ -319,7 +319,7 @@ FORM(LIVENESS, ACTION, "liveness [quorum SET] [STEADY] [restart SOURCE] [transfe
      "also while that follower restarts, with `transfer` transfer leadership, and with `remove` remove up to that "
      "many voters", .traits = TRAIT_LIVENESS)
 
-FORM(LEADER_ANY, CONDITION, "leader [any]", "expect leader any", "some node is leader")
+FORM(LEADER_ANY, CONDITION, "leader [ANY]", "expect leader any", "some node is leader")
 FORM(LEADER_NONE, CONDITION, "no leader", "expect no leader", "no live node is leader")
 FORM(LEADER, CONDITION, "leader NODE", "expect leader n1", "the node is the live leader of the highest term",
      .traits = TRAIT_ALSO_DOWN)

@@ -23,6 +23,9 @@ enum {
     SCENARIO_START_MAX = 12
 };
 
+/* Without `within`, `run until` waits long enough for dozens of elections. */
+enum { SCENARIO_WAIT_US = 10 * 1000 * 1000 };
+
 /* The beginning of a text of the scenario; 0: there is none. */
 typedef uint32_t text_id;
 
@@ -83,6 +86,7 @@ struct statement {
     uint64_t hold_us;   /* EXPECT, UNTIL: the time after `for`; 0: none. */
     node_id ticked;     /* UNTIL: the node of `tick NODE until`; 0: the line is `run until`. */
     bool is_negated;    /* EXPECT, UNTIL: `not` precedes the condition. */
+    bool omits_within;  /* UNTIL: the line has no `within`, so its time is SCENARIO_WAIT_US. */
     text_id comment;    /* The text behind the '#'. */
     bool has_comment;
     uint32_t line;   /* In the file, from 1; 0: the statement is of no file. */

@@ -52,14 +52,14 @@ static bool match_pattern(struct reader *r, const char *pattern, struct statemen
 
 /* ---- a line ---- */
 
-/* "within 2s for 5s". Without `within`, `run until` waits long enough for dozens of elections. */
+/* "within 2s for 5s" */
 static bool read_durations(struct reader *r, struct statement *s) {
-    enum { WAIT_US = 10 * 1000 * 1000 };
     if ((s->clause != CLAUSE_EXPECT && s->clause != CLAUSE_UNTIL) || s->ticked != 0) return true;
     if (reader_take(r, "within")) {
         if (!argument_read_time(r, &s->clause_us)) return false;
     } else if (s->clause == CLAUSE_UNTIL && scenario_find(r->scenario, FORM_MANUAL) == NULL) {
-        s->clause_us = WAIT_US;
+        s->clause_us = SCENARIO_WAIT_US;
+        s->omits_within = true;
     }
     return !reader_take(r, "for") || argument_read_time(r, &s->hold_us);
 }

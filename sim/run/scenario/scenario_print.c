@@ -16,7 +16,7 @@ static const struct argument *argument_at(const char *element) {
     return isupper((unsigned char)*element) ? argument_find(element, strcspn(element, " ]")) : NULL;
 }
 
-/* True if an argument of the optional part at `pattern` is given, or if that part has only words. */
+/* True if an argument of the optional part at `pattern` is given. */
 static bool is_part_given(const char *pattern, const struct statement *s) {
     while (*pattern != ']') {
         const struct argument *a = argument_at(pattern);
@@ -24,7 +24,7 @@ static bool is_part_given(const char *pattern, const struct statement *s) {
         pattern += strcspn(pattern, " ]");
         pattern += *pattern == ' ';
     }
-    return true;
+    return false;
 }
 
 static void print_pattern(const struct scenario *scenario, const struct statement *s,
@@ -71,7 +71,9 @@ void scenario_print_statement(const struct scenario *s, const struct statement *
     print_pattern(s, statement, grammar_table[statement->form].pattern, out);
     bool is_until = statement->clause == CLAUSE_UNTIL && statement->ticked == 0;
     bool has_time = statement->clause_us != 0 && (is_until || statement->clause == CLAUSE_EXPECT);
-    if (has_time || (is_until && scenario_find(s, FORM_MANUAL) == NULL)) {
+    const bool is_implied =
+        is_until && statement->omits_within && statement->clause_us == SCENARIO_WAIT_US;
+    if (!is_implied && (has_time || (is_until && scenario_find(s, FORM_MANUAL) == NULL))) {
         text_add(out, " within ");
         setting_print_time(statement->clause_us, out);
     }

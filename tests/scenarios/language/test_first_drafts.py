@@ -94,7 +94,7 @@ def test_a_node_without_power_losses_skips_one(sim: Simulator) -> None:
 
 FINDING = """node ./stale_votes.so
 cluster 3
-run until leader any within 10s
+run until leader
 let stale = follower
 loss stale -- rest 100%
 propose leader "x=1".."x=3"

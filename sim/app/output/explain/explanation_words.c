@@ -81,10 +81,10 @@ static void look_up_terms(struct lookup *l) {
 /* ---- scenarios ---- */
 
 const char *explanation_argument_kind(const char *name, size_t length) {
-    static const char *const kinds[][2] = {{"SOURCE", "NODE"},     {"OTHER", "SET"},
-                                           {"JOINT", "joint"},     {"STEADY", "steady"},
-                                           {"GARBAGE", "garbage"}, {"SHORT", "short"},
-                                           {"AMOUNT", "VALUE"},    {"CRASH", "power-loss|kill"}};
+    static const char *const kinds[][2] = {
+        {"SOURCE", "NODE"},   {"OTHER", "SET"},       {"JOINT", "joint"},
+        {"STEADY", "steady"}, {"GARBAGE", "garbage"}, {"SHORT", "short"},
+        {"AMOUNT", "VALUE"},  {"ANY", "any"},         {"CRASH", "power-loss|kill"}};
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
         if (strlen(kinds[i][0]) == length && memcmp(kinds[i][0], name, length) == 0)
             return kinds[i][1];

@@ -37,6 +37,7 @@ static const char *const events[] = {"",         "timer",      "sync", "snapshot
 /* These are in the order of enum client_wait. */
 static const char *const waits[] = {"", "open", "command", "read", "earlier-command", NULL};
 static const char *const rounds[] = {"", "isolation", "cut", "restart", "transfer", "calm", NULL};
+static const char *const any[] = {"", "any", NULL};
 /* In the order of enum crash_kind, and of enum relation. */
 static const char *const crash_kinds[] = {"", "power-loss", "kill", NULL};
 static const char *const relations[] = {"", "==", "!=", ">=", "<=", ">", "<", NULL};
@@ -443,6 +444,7 @@ const struct argument argument_table[] = {
      read_word, print_word, is_set_byte},
     {"ROLE", offsetof(struct statement, word), "follower, pre-candidate, candidate or leader",
      argument_roles, read_word, print_word, is_set_byte},
+    {"ANY", offsetof(struct statement, word), "any", any, read_word, print_word, is_set_byte},
     {"CRASH", offsetof(struct statement, crash_kind), "power-loss, kill", crash_kinds, read_word,
      print_word, is_set_byte},
     {"RELATION", offsetof(struct statement, word), "a relation such as == or >=", relations,

@@ -294,8 +294,7 @@ Test(scenario_text, files_keep_their_comments) {
         {"run 500 ms\nloss 5 %\nlatency 1 ms..2 s", "run 500ms\nloss 5%\nlatency 1ms..2s\n"},
         {"set latency 1 ms..2 ms\nworkload rate 5 /s clients 1",
          "set latency 1ms..2ms\nworkload rate 5/s clients 1\n"},
-        {"run until leader\nexpect term n1>1",
-         "run until leader any within 10s\nexpect term n1 > 1\n"},
+        {"run until leader\nexpect term n1>1", "run until leader\nexpect term n1 > 1\n"},
         {"partition n1 {n2, n3}\npause {leader n1}", "partition {n1} {n2 n3}\npause {n1 leader}\n"},
         {"propose n1 \"a\", \"k08 v\" .. \"k11 v\" \"b\"\nexpect lost \"k09 v\"\nexpect not lost "
          "all",
