@@ -201,11 +201,12 @@ static bool is_for_shell(const char *at) {
 static bool check_words(const struct description_entry *e, struct text *problem) {
     static const char comment[] = "line %u: '%.60s' is part of the value of '%.60s', because a "
                                   "comment needs a line of its own";
-    char closing = 0;
+    int closing = 0;
     for (const char *at = e->value; *at != 0; at++) {
         if (*at == '\\' && at[1] != 0 && closing != '\'') at++;
         else if (closing != 0) closing = *at == closing ? 0 : closing;
-        else if (*at == '"' || *at == '\'' || *at == '{') closing = *at == '{' ? '}' : *at;
+        else if (*at == '"' || *at == '\'' || *at == '{')
+            closing = *at == '{' ? '}' : (unsigned char)*at;
         else if (strchr(BLANKS, at[0]) != NULL && at[1] == '#') {
             const bool is_text = has_command(e) || strcmp(e->key, "restart-after") == 0;
             if (is_text) warning_print("description", comment, e->line, at + 1, e->key);

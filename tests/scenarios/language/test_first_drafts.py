@@ -87,6 +87,14 @@ def test_only_a_power_loss_takes_unsynced_writes(sim: Simulator, node: str, cras
     replay(sim, "\n".join(lines), node)
 
 
+@pytest.mark.parametrize("node", ["raft", "hosted:raft"])
+@pytest.mark.parametrize("kind, negation", [("kill", ""), ("power-loss", "not ")])
+def test_a_planned_crash_has_a_kind(sim: Simulator, node: str, kind: str, negation: str) -> None:
+    lines = ["mode manual", "set disk manual", "elect n1", "settle", f"crash n1 before end {kind}", 'propose n1 "x=1"', "expect down n1",
+             "restart n1", "settle {n1}", f'expect {negation}log n1 has "x=1"']
+    replay(sim, "\n".join(lines), node)
+
+
 def test_a_node_without_power_losses_skips_one(sim: Simulator) -> None:
     sim.shell("raftsim new-node server sample && sed -i '1i requires = no-power-loss' sample/sample.server")
     assert "needs a power loss" in replay(sim, "run 1s\ncrash n1 power-loss", "sample/sample.server", 3)
