@@ -51,8 +51,7 @@ class RecordLog:
         After a failed sync, the records must be written again. They go to a new file, because a power loss during a write in place
         could destroy those that are durable.
         """
-        file = host.open(path, "create")
-        data = host.pread(file, 1 << 40, 0)
+        file, data = host.open_and_read(path)
         records, size = _decode(data, (host.config.id, path))
         if size < len(data):
             host.truncate(file, size)
@@ -72,11 +71,11 @@ class RecordLog:
 
     def sync(self) -> None:
         """Blocks until all records are durable."""
-        self._unless_failed(lambda: self._host.sync(self._file))
+        self._unless_failed(self._host.sync, self._file)
 
     def sync_async(self, token: int) -> None:
         """Starts a sync; the event synced(token) follows."""
-        self._unless_failed(lambda: self._host.sync_async(self._file, token))
+        self._unless_failed(self._host.sync_async, self._file, token)
 
     def rewrite(self, records: Iterable[bytes]) -> None:
         """Replaces all records, atomically and durably."""
@@ -95,13 +94,13 @@ class RecordLog:
         self._unless_failed(self._sync_name)
 
     def _sync_name(self) -> None:
-        self._host.sync_existing_directory(os.path.dirname(self._path) or ".")
+        self._host.sync_existing_directory(self._path.rpartition("/")[0] or ".")
 
-    def _unless_failed(self, sync: Callable[[], None]) -> None:
+    def _unless_failed(self, sync: Callable[..., None], *arguments: int) -> None:
         if self._sync_error is not None:
             raise self._sync_error
         try:
-            sync()
+            sync(*arguments)
         except OSError as error:
             self._sync_error = error
             raise

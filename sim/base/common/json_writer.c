@@ -20,7 +20,10 @@ static void emit_bytes(struct json_writer *w, const char *bytes, size_t size) {
     else if (w->text != NULL) text_add_bytes(w->text, bytes, size);
 }
 
-static void emit(struct json_writer *w, char c) { emit_bytes(w, &c, 1); }
+static inline void emit(struct json_writer *w, char c) {
+    if (w->file != NULL) putc_unlocked(c, w->file);
+    else emit_bytes(w, &c, 1);
+}
 
 static void emit_escaped(struct json_writer *w, unsigned code) {
     char escape[sizeof "\\uffff"];
@@ -127,8 +130,15 @@ void json_put_digest(struct json_writer *w, const char *key, uint64_t digest) {
     json_put_raw(w, key, "\"%016" PRIx64 "\"", digest);
 }
 
+/* Each event of a program has several numbers, and printf would take most of the time of its line. */
 void json_put_uint(struct json_writer *w, const char *key, uint64_t number) {
-    json_put_raw(w, key, "%" PRIu64, number);
+    char digits[sizeof "18446744073709551615"], *const end = digits + sizeof digits, *at = end;
+    do {
+        *--at = (char)('0' + number % 10);
+        number /= 10;
+    } while (number > 0);
+    begin_value(w, key);
+    emit_bytes(w, at, (size_t)(end - at));
 }
 
 void json_put_double(struct json_writer *w, const char *key, double number, int decimals) {
@@ -137,5 +147,7 @@ void json_put_double(struct json_writer *w, const char *key, double number, int 
 }
 
 void json_put_bool(struct json_writer *w, const char *key, bool value) {
-    json_put_raw(w, key, "%s", value ? "true" : "false");
+    const char *word = value ? "true" : "false";
+    begin_value(w, key);
+    emit_bytes(w, word, strlen(word));
 }

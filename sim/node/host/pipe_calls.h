@@ -8,6 +8,8 @@
 struct pipe_mirror {
     struct host_status status;
     struct pipe_buffer entries; /* The struct host_entry of status.base + 1..status.last. */
+    bool is_probe;              /* Set at its start. */
+    bool is_stopped;            /* The program has stopped the probe by itself. */
 };
 
 enum pipe_result { PIPE_CONTINUES, PIPE_ENDED, PIPE_MALFORMED /* The reader has the problem. */ };

@@ -217,6 +217,15 @@ public final class Host {
         return new HostFile(this, path, answer.number("result"), isAppending);
     }
 
+    /** Opens or creates a file, and reads it. Its first chunk needs no round trip of its own. */
+    HostFile.WithContents openAndRead(String path) throws IOException {
+        JsonObject answer = onFile(path, onPath("open", path)
+                .put("flags", List.of(HostFile.Open.CREATE)).put("read", HostFile.CHUNK_MAX));
+        requireSuccess(path, "pread", answer.number("read"));
+        HostFile file = new HostFile(this, path, answer.number("result"), false);
+        return new HostFile.WithContents(file, file.readRest(answer.bytes("bytes")));
+    }
+
     /** Renames a file or directory atomically. That does not sync its contents. */
     public void rename(String from, String to) throws IOException {
         onFile(from, JsonWriter.call("rename").put("from", from).put("to", to));
@@ -282,9 +291,13 @@ public final class Host {
     /** Returns the answer to a call, or throws the exception for its errno of Linux. */
     JsonObject onFile(String path, JsonWriter call) throws IOException {
         JsonObject answer = ask(call);
-        long result = answer.number("result");
+        requireSuccess(path, call.callName(), answer.number("result"));
+        return answer;
+    }
+
+    private static void requireSuccess(String path, String call, long result) throws IOException {
         if (result >= 0) {
-            return answer;
+            return;
         }
         throw switch ((int) -result) {
             case 2 -> new NoSuchFileException(path);
@@ -292,7 +305,7 @@ public final class Host {
             case 20 -> new NotDirectoryException(path);
             case 39 -> new DirectoryNotEmptyException(path);
             default -> new FileSystemException(
-                    path, null, call.callName() + " failed: " + errorText((int) -result));
+                    path, null, call + " failed: " + errorText((int) -result));
         };
     }
 
@@ -335,6 +348,10 @@ public final class Host {
 
     void stop() {
         isStopped = true;
+    }
+
+    boolean isStopped() {
+        return isStopped;
     }
 
     void setBeforeEffect(Runnable action) {

@@ -22,8 +22,10 @@ public final class HostFile implements SeekableByteChannel {
         APPEND
     }
 
+    record WithContents(HostFile file, byte[] contents) {}
+
     /** Longer reads and writes are split, because raftsim limits the length of a line. */
-    private static final int CHUNK_MAX = 1 << 20;
+    static final int CHUNK_MAX = 1 << 20;
 
     private final Host host;
     private final String path;
@@ -153,9 +155,9 @@ public final class HostFile implements SeekableByteChannel {
         }
     }
 
-    /** It saves the round trip for the size. */
-    byte[] readAll() throws IOException {
-        byte[] all = pread(0, CHUNK_MAX);
+    /** Returns the whole file, given its first chunk. It saves the round trip for the size. */
+    byte[] readRest(byte[] first) throws IOException {
+        byte[] all = first;
         for (byte[] chunk = all; chunk.length == CHUNK_MAX;) {
             chunk = pread(all.length, CHUNK_MAX);
             all = ByteBuffer.allocate(all.length + chunk.length).put(all).put(chunk).array();

@@ -35,8 +35,9 @@ public final class Raftsim {
                 Config config = Config.of(event.object("config"));
                 instances.put(handle, new Instance(declaration, factory, pipe, config));
             }
-            JsonWriter end = instances.get(handle).handle(event);
-            if (event.text("event").equals("stop")) {
+            Instance instance = instances.get(handle);
+            JsonWriter end = instance.handle(event);
+            if (instance.isStopped()) {
                 instances.remove(handle);
             }
             // raftsim attributes the output that precedes the end to this step.

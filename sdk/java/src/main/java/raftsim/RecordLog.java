@@ -51,8 +51,9 @@ public final class RecordLog implements Closeable {
      * power loss during a write in place could destroy those that are durable.
      */
     public static Opened open(Host host, String path) throws IOException {
-        HostFile file = host.open(path, HostFile.Open.CREATE);
-        ByteBuffer bytes = ByteBuffer.wrap(file.readAll()).order(ByteOrder.LITTLE_ENDIAN);
+        HostFile.WithContents opened = host.openAndRead(path);
+        HostFile file = opened.file();
+        ByteBuffer bytes = ByteBuffer.wrap(opened.contents()).order(ByteOrder.LITTLE_ENDIAN);
         List<byte[]> records = new ArrayList<>();
         int end = 0;
         for (byte[] record = decode(bytes, end); record != null; record = decode(bytes, end)) {
