@@ -144,6 +144,11 @@ static size_t fixed_count = SIZE_MAX;
 
 void program_fix_option(void) { fixed_count = program_count; }
 
+bool program_holds_all_code(const struct node_impl *impl) {
+    const struct node_facts *f = node_facts(impl);
+    return f->runtime == RUNTIME_PIPE && !f->has_library && f->machine_runtime == RUNTIME_BUILT_IN;
+}
+
 void program_add_option(struct text *command) {
     size_t count = fixed_count < program_count ? fixed_count : program_count;
     if (count == 0) return;

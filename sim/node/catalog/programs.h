@@ -15,6 +15,8 @@ bool program_is_meant(const char *path);
  * open. NULL: `problem` has the reason, and the program's output has gone to stderr. */
 const struct node_impl *program_open(const char *path, bool is_on_command_line,
                                      struct node_problem *problem);
+/* True if all of the user's code runs in programs that keep running between runs, and none in raftsim's process. */
+bool program_holds_all_code(const struct node_impl *impl);
 /* Adds " --node PATH" if the command line names a program, because a command that replays a file
  * needs that option too. */
 void program_add_option(struct text *command);

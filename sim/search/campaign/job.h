@@ -94,6 +94,8 @@ struct job_result {
     uint64_t first_digest;    /* `is_repeated`: that of the first of the two runs. */
     struct play_result play;  /* The result of the last seed. */
     char table[8192];         /* The description as a table (node_table.h). */
+    char first_failure
+        [OUTCOME_SIGNATURE_MAX]; /* See confirmation.h. Empty: this is the first run. */
 };
 
 /* For a caller with its own child: runs the job there, into zeroed shared memory, */

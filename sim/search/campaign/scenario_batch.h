@@ -5,7 +5,7 @@
 #ifndef SCENARIO_BATCH_H
 #define SCENARIO_BATCH_H
 
-#include "job.h"
+#include "confirmation.h"
 
 /* The result of a job. */
 struct batch_result {
@@ -18,6 +18,7 @@ struct batch_result {
     uint32_t skipped; /* The impossible actions of a regression test in the last seed. */
     struct result_warnings warnings;
     struct judged judged;
+    char unconfirmed[CONFIRMATION_TEXT_SIZE]; /* Empty, or from confirmation_has_failed(). */
 };
 
 struct scenario_batch {

@@ -33,6 +33,7 @@ struct worker {
     bool is_started;          /* The socket is open. */
     int socket, child_socket; /* End of file means that the other process is gone. */
     bool is_busy;             /* Its reply is due. */
+    bool is_reused;           /* Its process has run another task before this one. */
     struct pool_task *task;   /* NULL: the worker is idle, or its task is cancelled. */
 };
 
@@ -100,6 +101,7 @@ static bool wake_worker(struct worker *w) {
 }
 
 static bool begin_task(struct worker *w) {
+    w->is_reused = w->is_started;
     w->task->state = memcpy(w->shared->state, w->task->copy, w->pool->state_size);
     return wake_worker(w);
 }
@@ -109,6 +111,16 @@ static void end_task(struct worker *w) {
     w->task->state = memcpy(w->task->copy, w->shared->state, w->pool->state_size);
     w->task->worker = NULL;
     w->task = NULL;
+}
+
+static bool end_or_repeat_task(struct worker *w) {
+    if (w->is_reused && w->pool->repeats != NULL &&
+        w->pool->repeats(w->task->state, w->task->copy)) {
+        stop_worker(w);
+        return begin_task(w);
+    }
+    end_task(w);
+    return true;
 }
 
 /* A worker that was killed from outside may have left the state of its task half updated. */
@@ -122,16 +134,14 @@ static bool handle_death(struct worker *w) {
         return begin_task(w);
     }
     if (pool->crashed(pool->context, w->task->state, &w->process)) return wake_worker(w);
-    end_task(w);
-    return true;
+    return end_or_repeat_task(w);
 }
 
 static bool read_reply(struct worker *w) {
     char byte;
     if (read(w->socket, &byte, 1) == 1 && w->is_busy) {
         w->is_busy = false;
-        if (w->task != NULL) end_task(w);
-        return true;
+        return w->task == NULL || end_or_repeat_task(w);
     }
     subprocess_supervise(&w->process);
     return handle_death(w);

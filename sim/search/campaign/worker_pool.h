@@ -58,6 +58,9 @@ struct worker_pool {
     void (*run)(void *context, void *state);
     /* Records a crash or hang. Returns true if a new worker must continue the task. */
     bool (*crashed)(void *context, void *state, const struct subprocess *worker);
+    /* Gets the state of a task that has ended in a process which had run other tasks. Returns true if a
+     * new process must run it again, from `input`, which it may change; may be NULL. */
+    bool (*repeats)(const void *state, void *input);
     /* Announces that the task starts again; may be NULL. */
     void (*killed)(void *context, const void *state, int signal_number);
     /* Returns true if the oldest task is no longer needed, and is not merged; may be NULL. */

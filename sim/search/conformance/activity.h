@@ -30,7 +30,7 @@ struct activity {
 /* Runs the job with this observer. Returns false after Ctrl-C, or with os_error set. */
 bool activity_of_job(struct job job, struct job_result *result, struct activity *out);
 
-/* Jobs that each get a process of their own, several at a time. */
+/* Jobs that run several at a time. Whoever gets a result must ask confirmation_has_failed(). */
 struct job_series {
     const struct job *jobs; /* One without a scenario is not run, and has an empty result. */
     size_t count;

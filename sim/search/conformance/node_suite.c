@@ -71,23 +71,26 @@ static enum node_test_setup outcome_of_setup(const struct node_test *test) {
 
 /* ---- determinism ---- */
 
-/* The job has run its seed twice. A third run gets a process of its own. */
+static bool differs_in_one_process(struct node_test *test, const struct job_result *r) {
+    if (r->has_died || r->first_digest == r->play.digest) return false;
+    test->difference = "two runs of one seed in the same process differ";
+    test->hint = "the usual causes are rand() or another generator that config.seed does not "
+                 "seed, a static variable that survives a run, an order that depends on "
+                 "addresses, and iteration over a randomly seeded hash table, such as Rust's "
+                 "HashMap or a map of Go";
+    return true;
+}
+
+/* The job has run its seed twice. A third run gets a process of its own. If the first two have followed
+ * other tests, a fourth shows whether the first run of a process leaves something behind. */
 static bool compare_runs(struct node_test *test) {
     static struct job_result other;
-    if (test->result.has_died) return true;
-    if (test->result.first_digest != test->result.play.digest) {
-        test->difference = "two runs of one seed in the same process differ";
-        test->hint = "the usual causes are rand() or another generator that config.seed does not "
-                     "seed, a static "
-                     "variable that survives a run, an order that depends on addresses, and "
-                     "iteration over a "
-                     "randomly seeded hash table, such as Rust's HashMap or a map of Go";
-        return true;
-    }
+    if (test->result.has_died || differs_in_one_process(test, &test->result)) return true;
     struct job job = test->job;
-    job.is_repeated = false;
+    job.is_repeated = jobs_share_process(&job, 1);
     job.is_quiet = true;
     if (!job_run(&job, &other)) return false;
+    if (job.is_repeated && differs_in_one_process(test, &other)) return true;
     if (!other.has_died && other.play.digest == test->result.first_digest) return true;
     test->difference = "runs of one seed in two processes differ";
     test->hint =
@@ -194,6 +197,11 @@ static bool finish_test(void *context, size_t index, const struct job_result *re
     struct node_test *test = &r->tests[index];
     test->result = *result;
     test->activity = *activity;
+    if (confirmation_has_failed(&test->job, result, test->unconfirmed)) {
+        test->verdict = NODE_TEST_FAILED;
+        test->difference = test->unconfirmed;
+        return r->handler(r->context, test);
+    }
     if (test->missing == NULL && !try_other_setups(r, test, r->sources[index].text)) return false;
     if (test->missing == NULL && !decide_test(r->node, test)) return false;
     skip_if_cut_short(test, r->tests);

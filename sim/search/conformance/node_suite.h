@@ -25,6 +25,7 @@
 #include "base/common/embedded_text.h"
 #include "node/catalog/nodes.h"
 #include "run/scenario/requirement.h"
+#include "search/campaign/confirmation.h"
 #include "search/campaign/job.h"
 
 /* The tests, in the order of sim/search/conformance/meson.build. */
@@ -60,6 +61,7 @@ struct node_test {
     const char *missing;
     const char *hint; /* The causes of `difference`, or the mistake of diagnosis.h, or NULL. */
     const char *difference; /* NODE_TEST_FAILED: which runs of one seed differ; NULL: none do. */
+    char unconfirmed[CONFIRMATION_TEXT_SIZE]; /* The text of one such difference. */
 };
 
 /* Gets each test with its verdict, in their order. Returns false after Ctrl-C, or with os_error set. */

@@ -185,7 +185,11 @@ static bool add_bug(void *context, size_t index, const struct job_result *played
     struct bug_series *series = context;
     struct node_check *c = series->check;
     struct known_bug_result *r = &series->bugs[index].result;
+    char unconfirmed[CONFIRMATION_TEXT_SIZE];
     (void)activity;
+    if (confirmation_has_failed(&r->job, played, unconfirmed))
+        verdict_add(&c->verdict, EXIT_NONDETERMINISTIC, "unrepeated", "%s: nondeterminism: %s",
+                    r->path, unconfirmed);
     known_bug_decide(played, &c->node, r);
     const struct known_entry *known = known_bug_has_failed(r) ? accept_known(c, &r->played) : NULL;
     if (!known_bug_has_failed(r))

@@ -5,7 +5,9 @@
 
 #include "base/os/interrupt.h"
 #include "base/os/terminal/progress_line.h"
+#include "base/os/warning.h"
 #include "node/catalog/node_facts.h"
+#include "search/campaign/confirmation.h"
 #include "search/campaign/worker_pool.h"
 
 enum {
@@ -51,6 +53,7 @@ struct measurement {
     const struct job_result *failure;
     struct reliability *out;
     uint64_t work;
+    uint64_t failed_seed; /* That of the last trial that has failed alike. */
     struct progress_line line;
 };
 
@@ -80,31 +83,59 @@ static bool count_trial(void *context, const void *state) {
     struct measurement *m = context;
     const struct job_result *result = state;
     m->out->trials++;
-    m->out->failures += fails_alike(result, m->failure);
+    if (fails_alike(result, m->failure)) {
+        m->out->failures++;
+        m->failed_seed = result->seed;
+    }
     m->work += (START_STEPS + result->steps) * node_facts(m->job.impl)->event_cost_us;
     if (result->has_died && result->outcome.kind == OUTCOME_HUNG) m->work = WORK_MAX;
     return true;
+}
+
+static bool run_trials(struct measurement *m, bool isolates_trials) {
+    *m->out = (struct reliability){0};
+    m->work = 0;
+    progress_line_begin(&m->line);
+    const bool has_run =
+        worker_pool_run(&(struct worker_pool){.workers = 1,
+                                              .tasks_max = 1,
+                                              .hang_seconds = m->job.hang_seconds,
+                                              .isolates_tasks = isolates_trials,
+                                              .state_size = sizeof(struct job_result),
+                                              .context = m,
+                                              .next = next_trial,
+                                              .run = run_trial,
+                                              .crashed = record_crash,
+                                              .merge = count_trial});
+    progress_line_clear(&m->line);
+    return has_run && !interrupt_signal;
+}
+
+/* Most trials are meant to fail, so only the last such failure is confirmed. It has had the most runs
+ * before it. If it needs them, the count is worthless. */
+static bool confirm_trials(struct measurement *m) {
+    static struct job_result again;
+    struct job job = m->job;
+    job.first = job.last = m->failed_seed;
+    if (!job_run(&job, &again)) return false;
+    if (fails_alike(&again, m->failure)) return true;
+    warning_print("kept-test",
+                  "nondeterminism: seed %" PRIu64
+                  " of the test fails in a process that has run other seeds, but not in a new one; "
+                  "state probably leaks from one run into the next",
+                  m->failed_seed);
+    return run_trials(m, true);
 }
 
 /* An executable leaves nothing in its worker but the decoder and the originals of its clients, which are slow to start. */
 bool reliability_measure(struct job job, const struct job_result *failure,
                          struct reliability *out) {
     struct measurement m = {job, failure, out, .work = 0};
-    *out = (struct reliability){0};
-    progress_line_begin(&m.line);
-    const bool has_run = worker_pool_run(
-        &(struct worker_pool){.workers = 1,
-                              .tasks_max = 1,
-                              .hang_seconds = job.hang_seconds,
-                              .isolates_tasks = !node_facts(job.impl)->has_description,
-                              .state_size = sizeof(struct job_result),
-                              .context = &m,
-                              .next = next_trial,
-                              .run = run_trial,
-                              .crashed = record_crash,
-                              .merge = count_trial});
-    progress_line_clear(&m.line);
+    const bool shares_program = jobs_share_process(&job, 1);
+    const bool has_run =
+        run_trials(&m, !shares_program && !node_facts(job.impl)->has_description) &&
+        (!shares_program || out->failures == 0 || confirm_trials(&m));
     choose_seeds(out);
     if (out->seeds < failure->runs) out->seeds = (uint32_t)failure->runs;
-    return has_run && !interrupt_signal;
+    return has_run;
 }
