@@ -46,7 +46,7 @@ static void relate(const struct merge *m, const struct merged_finding *f,
 
 /* Shows one finding for a group of `count`, and saves its scenario. */
 static void show_group(const struct common_options *o, struct merge *m,
-                       const struct merged_finding *f, size_t count) {
+                       const struct merged_finding *f, const char *stem, size_t count) {
     char path[PATH_MAX];
     struct store_error error;
     bool is_text = o->format == OUTPUT_TEXT;
@@ -68,27 +68,36 @@ static void show_group(const struct common_options *o, struct merge *m,
     if (merge_has_base(m) && github_is_wanted(o->is_github))
         github_show_merged(o->format, f->signature, f->text != NULL ? f->text : "", f->again);
     if (f->scenario == NULL) return;
-    if (!stem_in(o, f->stem, path, &error) || !store_scenario(path, f->scenario, &error))
+    if (!stem_in(o, stem, path, &error) || !store_scenario(path, f->scenario, &error))
         report_error(m, "--out", &error);
     else if (is_text) output_line(stdout, "  scenario:  ", path);
     if (is_text) finding_print_scenario(f->scenario);
 }
 
+static void print_record(const struct listed_finding *p) {
+    char *line = listed_finding_line(p);
+    puts(line);
+    free(line);
+}
+
 static void show_findings(const struct common_options *o, struct merge *m,
                           struct finding_table *groups) {
-    const struct merged_finding *shortest;
     for (size_t i = 0, count; i < m->finding_count; i += count) {
+        const struct listed_finding *shortest;
+        struct merged_finding example;
         count = merge_group(m, i, &shortest);
-        show_group(o, m, shortest, count);
-        for (const struct merged_finding *f = m->findings + i; f < m->findings + i + count; f++) {
-            finding_table_add(groups, shortest->signature, f->outcome.seed);
-            if (o->format == OUTPUT_JSON) puts(f->line);
+        merged_finding_load(&example, shortest);
+        show_group(o, m, &example, shortest->stem, count);
+        for (const struct listed_finding *f = m->findings + i; f < m->findings + i + count; f++) {
+            finding_table_add(groups, shortest->signature, f->seed);
+            if (o->format == OUTPUT_JSON) print_record(f);
         }
         struct finding_row *row = finding_table_find(groups, shortest->signature);
-        finding_set(&row->message, shortest->text);
-        finding_set(&row->again, shortest->again);
-        finding_set(&row->report, shortest->report);
-        finding_set(&row->scenario, shortest->scenario);
+        finding_set(&row->message, example.text);
+        finding_set(&row->again, example.again);
+        finding_set(&row->report, example.report);
+        finding_set(&row->scenario, example.scenario);
+        merged_finding_free(&example);
     }
     finding_table_sort(groups);
     if (o->format == OUTPUT_TEXT && !merge_has_base(m)) summary_print_groups(groups);
@@ -121,8 +130,11 @@ static void save_page(const struct common_options *o, struct merge *m,
 static void add_junit_cases(const struct merge *m) {
     for (size_t i = 0; i < m->finding_count && results_junit() != NULL; i++) {
         struct finding_known known;
-        relate(m, &m->findings[i], &known);
-        junit_add_merged(results_junit(), &m->findings[i], known.unmet);
+        struct merged_finding f;
+        merged_finding_load(&f, &m->findings[i]);
+        relate(m, &f, &known);
+        junit_add_merged(results_junit(), &f, known.unmet);
+        merged_finding_free(&f);
     }
 }
 

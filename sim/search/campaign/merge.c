@@ -61,7 +61,7 @@ static bool is_one_campaign(struct merge *m) {
         if (build != NULL && expected != NULL && strcmp(build, expected) == 0) continue;
         verdict_add(&m->verdict, EXIT_USAGE, "input",
                     "seed %" PRIu64 " failed in a different build than the one that wrote %s",
-                    m->findings[i].outcome.seed, m->shards[0].file);
+                    m->findings[i].seed, m->shards[0].file);
         return false;
     }
     return true;
@@ -69,17 +69,12 @@ static bool is_one_campaign(struct merge *m) {
 
 /* ---- findings ---- */
 
-void merged_finding_free(struct merged_finding *f) {
-    free(f->line), free(f->text), free(f->signature), free(f->again), free(f->scenario);
-    free(f->report), free(f->saved_run), free(f->known_line), free(f->build), free(f->profile);
-}
-
 /* By signature and seed; of two reports about a seed, the one with a scenario comes first. */
 static int compare_findings(const void *a, const void *b) {
-    const struct merged_finding *x = a, *y = b;
+    const struct listed_finding *x = a, *y = b;
     int order = strcmp(x->signature, y->signature);
     if (order != 0) return order;
-    if (x->outcome.seed != y->outcome.seed) return x->outcome.seed < y->outcome.seed ? -1 : 1;
+    if (x->seed != y->seed) return x->seed < y->seed ? -1 : 1;
     return (x->scenario_lines > y->scenario_lines) - (x->scenario_lines < y->scenario_lines);
 }
 
@@ -87,18 +82,17 @@ static int compare_findings(const void *a, const void *b) {
 static void shorten_stems(struct merge *m) {
     const char *first[CHECK_COUNT] = {0};
     for (size_t i = 0; i < m->finding_count; i++) {
-        struct merged_finding *f = &m->findings[i];
-        const struct violation *v = &f->outcome.result.violation;
-        if (!v->is_found) continue;
-        if (first[v->check] == NULL) first[v->check] = f->signature;
-        if (strcmp(first[v->check], f->signature) == 0)
-            f->stem[strlen(check_table[v->check].name)] = 0;
+        struct listed_finding *f = &m->findings[i];
+        if (f->check == CHECK_COUNT) continue;
+        if (first[f->check] == NULL) first[f->check] = f->signature;
+        if (strcmp(first[f->check], f->signature) == 0)
+            f->stem[strlen(check_table[f->check].name)] = 0;
     }
 }
 
 /* Each shard has run the trial, and counts it. */
-static bool is_of_trial(const struct merge *m, const struct merged_finding *f) {
-    return m->shard_count > 0 && f->outcome.seed < number_member(m->shards[0].record, "seed_first");
+static bool is_of_trial(const struct merge *m, const struct listed_finding *f) {
+    return m->shard_count > 0 && f->seed < number_member(m->shards[0].record, "seed_first");
 }
 
 static void sort_findings(struct merge *m) {
@@ -106,76 +100,86 @@ static void sort_findings(struct merge *m) {
     if (m->finding_count == 0) return;
     qsort(m->findings, m->finding_count, sizeof m->findings[0], compare_findings);
     for (size_t i = 0; i < m->finding_count; i++) {
-        struct merged_finding *f = &m->findings[i],
+        struct listed_finding *f = &m->findings[i],
                               *last = kept > 0 ? &m->findings[kept - 1] : NULL;
-        bool is_duplicate = last != NULL && last->outcome.seed == f->outcome.seed &&
+        bool is_duplicate = last != NULL && last->seed == f->seed &&
                             strcmp(last->signature, f->signature) == 0 && !is_of_trial(m, f);
-        if (is_duplicate) merged_finding_free(f);
+        if (is_duplicate) listed_finding_free(f);
         else m->findings[kept++] = *f;
     }
     m->finding_count = kept;
 }
 
 /* A sample without the adversary's runs leaves out none. */
-static bool is_rated(const struct merge *m, const struct merged_finding *f) {
+static bool is_rated(const struct merge *m, const struct listed_finding *f) {
     enum profile kind;
     return m->result.tally.counts[COVERAGE_ADVERSARY] == 0 || f->profile == NULL ||
            !profile_find(f->profile, &kind) || campaign_rates_kind(&m->campaign, kind);
 }
 
-/* Returns the entry that accepts the finding, or NULL. As in a campaign, its shrunk run must agree. */
-static struct known_entry *find_entry(struct merge *m, struct merged_finding *f) {
+static void match_entry(const struct known_list *list, struct listed_finding *p) {
+    struct merged_finding f;
+    merged_finding_load(&f, p);
+    p->known = known_find_signature(list, f.signature, &f.outcome.result.circumstances);
+    p->is_shrunk = f.shrunk.involved != 0;
+    merged_finding_free(&f);
+}
+
+/* As in a campaign, the shrunk run must agree with the entry. */
+static bool is_accepted(struct merge *m, struct listed_finding *p) {
     const struct known_list *list = m->input->known;
-    struct circumstances *run = &f->outcome.result.circumstances;
-    struct known_entry *entry = known_find_signature(list, f->signature, run);
-    if (entry == NULL || !known_has_other_cause(list, entry, f->signature, run, &f->shrunk))
-        return entry;
-    *run = f->shrunk;
-    verdict_add_other_cause(&m->verdict, list, entry, &f->outcome, f->again);
-    return NULL;
+    struct merged_finding f;
+    if (p->known == NULL) return false;
+    merged_finding_load(&f, p);
+    p->has_other_cause = known_has_other_cause(list, p->known, f.signature,
+                                               &f.outcome.result.circumstances, &f.shrunk);
+    if (p->has_other_cause)
+        verdict_add_other_cause(&m->verdict, list, p->known, &f.outcome, f.again);
+    merged_finding_free(&f);
+    return !p->has_other_cause;
 }
 
 /* A campaign tests only some runs of an entry too, so one tested run is enough to avoid a warning. */
 static void report_untested(struct merge *m, const struct known_entry *entry) {
     const struct known_list *list = m->input->known;
-    const struct merged_finding *untested = NULL;
+    const struct listed_finding *untested = NULL;
     bool is_tested = false;
-    for (const struct merged_finding *f = m->findings; f < m->findings + m->finding_count; f++) {
-        if (known_find_signature(list, f->signature, &f->outcome.result.circumstances) != entry)
-            continue;
-        if (f->shrunk.involved != 0) is_tested = true;
+    for (const struct listed_finding *f = m->findings; f < m->findings + m->finding_count; f++) {
+        if (f->known != entry) continue;
+        if (f->is_shrunk) is_tested = true;
         else if (untested == NULL) untested = f;
     }
     if (untested != NULL && is_tested)
         verdict_note(&m->verdict,
                      "%s:%u: the runs that no shard has shrunk, such as seed %" PRIu64
                      ", may have met its conditions by accident",
-                     list->path, entry->line, untested->outcome.seed);
+                     list->path, entry->line, untested->seed);
     else if (untested != NULL)
         verdict_add(&m->verdict, EXIT_PASSED, "known-conditions",
                     "%s:%u: no shard has shrunk a run of %s, so a new bug may have met its "
                     "conditions by accident, as in seed %" PRIu64 "; give --known to the shards",
-                    list->path, entry->line, entry->name, untested->outcome.seed);
+                    list->path, entry->line, entry->name, untested->seed);
 }
 
 /* Removes the known findings. A shard that stopped at one has not run its other seeds. */
 static void accept_known(struct merge *m) {
     const struct known_list *list = m->input->known;
     size_t kept = 0;
+    for (size_t i = 0; i < m->finding_count && list->count > 0; i++)
+        match_entry(list, &m->findings[i]);
     for (size_t i = 0; i < list->count && m->finding_count > 0; i++)
         if (known_needs_shrinking(&list->entries[i])) report_untested(m, &list->entries[i]);
     for (size_t i = 0; i < m->finding_count; i++) {
-        struct merged_finding *f = &m->findings[i];
-        struct known_entry *known = find_entry(m, f);
-        if (known == NULL) {
-            verdict_add_outcome(&m->verdict, &f->outcome);
+        struct listed_finding *f = &m->findings[i];
+        if (!is_accepted(m, f)) {
+            verdict_add_failure(&m->verdict, f->code);
             m->findings[kept++] = *f;
             continue;
         }
-        known_count(known, f->outcome.seed, is_rated(m, f));
+        known_count(f->known, f->seed, is_rated(m, f));
         m->result.known++;
         m->result.tally.failures -= m->result.tally.failures > 0; /* Its shard may be missing. */
-        merged_finding_free(f);
+        listed_finding_free(f);
     }
     if (kept < m->finding_count && m->shard_count > 0 && !m->campaign.keep_going && kept == 0)
         verdict_add(&m->verdict, EXIT_UNREACHED, "incomplete-shard",
@@ -188,7 +192,7 @@ bool merge_has_base(const struct merge *m) {
     return m->shard_count > 0 && json_member(m->shards[0].record, "base") != NULL;
 }
 
-size_t merge_group(const struct merge *m, size_t begin, const struct merged_finding **shortest) {
+size_t merge_group(const struct merge *m, size_t begin, const struct listed_finding **shortest) {
     size_t end = begin;
     *shortest = &m->findings[begin];
     for (; end < m->finding_count &&
@@ -249,7 +253,7 @@ static void check_records(struct merge *m, const struct merged_shard *summary) {
     uint64_t records = 0;
     bool has_trial = false;
     for (size_t i = 0; i < m->finding_count; i++) {
-        uint64_t seed = m->findings[i].outcome.seed;
+        uint64_t seed = m->findings[i].seed;
         has_trial |= is_of_trial(m, &m->findings[i]);
         records += seed >= c->first && seed <= c->last &&
                    (seed - c->first) % c->shards == summary->shard - 1;
@@ -604,7 +608,7 @@ bool merge_read(struct merge *m, const struct merge_input *input) {
 }
 
 void merge_free(struct merge *m) {
-    for (size_t i = 0; i < m->finding_count; i++) merged_finding_free(&m->findings[i]);
+    for (size_t i = 0; i < m->finding_count; i++) listed_finding_free(&m->findings[i]);
     for (size_t i = 0; i < m->shard_count; i++) json_object_put(m->shards[i].record);
     json_object_put(m->notices);
     free(m->findings);

@@ -12,13 +12,12 @@
  * files are not from one campaign. If no file has a summary, only the findings are valid. */
 bool merge_read(struct merge *m, const struct merge_input *input);
 void merge_free(struct merge *m);
-void merged_finding_free(struct merged_finding *f);
 
 /* True if the shards ran with --base. Their findings then count only after differential_merge(). */
 bool merge_has_base(const struct merge *m);
 
 /* Returns the size of the group of findings that starts at that index, and finds its member with
  * the shortest scenario. */
-size_t merge_group(const struct merge *m, size_t begin, const struct merged_finding **shortest);
+size_t merge_group(const struct merge *m, size_t begin, const struct listed_finding **shortest);
 
 #endif

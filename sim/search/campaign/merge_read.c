@@ -1,18 +1,22 @@
 /* merge_read.c - finds the records in a shard's output, among what its nodes print. */
 #include "merge_read.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/common/encoding/json_reader.h"
 #include "base/common/encoding/text_file.h"
 #include "base/common/hash.h"
+#include "base/os/terminal/output.h"
 #include "circumstances_json.h"
 #include "known.h"
 #include "search/campaign/migration/shard_migration.h"
@@ -61,7 +65,7 @@ static size_t count_lines(const char *text) {
     return lines;
 }
 
-static void append_variant(struct merged_finding *f, const char *variant) {
+static void append_variant(struct listed_finding *f, const char *variant) {
     char *base = f->signature;
     if (variant == NULL) return;
     if (asprintf(&f->signature, "%s" VARIANT_SEPARATOR "%s", base, variant) < 0) exit_if_null(NULL);
@@ -69,8 +73,7 @@ static void append_variant(struct merged_finding *f, const char *variant) {
 }
 
 /* A signature is not safe in a file name, so the stem has its hash. */
-static void read_signature(struct merged_finding *f, struct json_object *record) {
-    const char *name = outcome_name(&f->outcome);
+static void read_signature(struct listed_finding *f, struct json_object *record, const char *name) {
     struct text stem = text_begin(f->stem, sizeof f->stem);
     f->signature = exit_if_null(json_member_copy(record, "signature"));
     append_variant(f, json_member_text(record, "variant"));
@@ -79,26 +82,77 @@ static void read_signature(struct merged_finding *f, struct json_object *record)
         text_add(&stem, "-%016" PRIx64, (uint64_t)XXH3_64bits(f->signature, strlen(f->signature)));
 }
 
-/* A campaign can have very many findings, so their trees are not kept. */
-static bool add_finding(struct merge *m, const char *file, struct json_object *record,
-                        const char *text, size_t length) {
-    struct merged_finding f = {0};
-    if (!read_kind(record, &f.outcome)) return false;
-    while (isspace((unsigned char)text[length - 1])) length--;
-    f.line = exit_if_null(strndup(text, length));
-    read_signature(&f, record);
-    known_migration_read(record, f.signature);
-    f.outcome.result.circumstances = circumstances_read(json_member(record, "circumstances"));
-    f.shrunk = circumstances_read(json_member(record, "shrunk_circumstances"));
-    f.known_line = json_member_copy(record, "known_line");
-    f.build = json_member_copy(record, "build");
-    f.profile = json_member_copy(record, "profile");
-    f.text = json_member_copy(record, "text");
-    f.again = json_member_copy(record, "again");
-    f.scenario = json_member_copy(record, "scenario_text");
-    f.scenario_lines = count_lines(f.scenario);
-    f.report = find_file(json_member_copy(record, "report"), file);
-    f.saved_run = find_file(json_member_copy(record, "artefact"), file);
+char *listed_finding_line(const struct listed_finding *p) {
+    const struct record_place *place = &p->place;
+    if (p->copy != NULL) return exit_if_null(strdup(p->copy));
+    char *line = exit_if_null(calloc(place->size + 1, 1));
+    const int file = open(place->file, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    const bool is_read = file >= 0 && pread(file, line, place->size, place->offset) >= 0;
+    if (!is_read || XXH3_64bits(line, place->size) != p->hash) {
+        output_remark("%s: cannot read a finding again: %s", place->file,
+                      is_read ? "the file has changed during the merge" : strerror(errno));
+        exit(EXIT_USAGE);
+    }
+    close(file);
+    return line;
+}
+
+static bool read_finding(struct listed_finding *out, struct json_object *record, const char *text,
+                         struct record_place place) {
+    struct outcome outcome = {0};
+    const struct violation *v = &outcome.result.violation;
+    if (!read_kind(record, &outcome)) return false;
+    while (isspace((unsigned char)text[place.size - 1])) place.size--;
+    *out = (struct listed_finding){
+        .seed = outcome.seed,
+        .build = json_member_copy(record, "build"),
+        .profile = json_member_copy(record, "profile"),
+        .scenario_lines = count_lines(json_member_text(record, "scenario_text")),
+        .kind = outcome.kind,
+        .code = exit_code_of(&outcome),
+        .check = v->is_found ? v->check : CHECK_COUNT,
+        .place = place,
+        .copy = place.offset < 0 ? exit_if_null(strndup(text, place.size)) : NULL,
+        .hash = XXH3_64bits(text, place.size)};
+    read_signature(out, record, outcome_name(&outcome));
+    known_migration_read(record, out->signature);
+    return true;
+}
+
+void listed_finding_free(struct listed_finding *p) {
+    free(p->signature), free(p->build), free(p->profile), free(p->copy);
+}
+
+void merged_finding_load(struct merged_finding *out, const struct listed_finding *p) {
+    size_t end;
+    *out = (struct merged_finding){.signature = p->signature};
+    char *line = listed_finding_line(p);
+    struct json_object *record = json_parse(line, p->place.size, &end);
+    free(line);
+    shard_migrate(record);
+    const bool is_known = read_kind(record, &out->outcome);
+    assert(is_known);
+    out->shrunk = circumstances_read(json_member(record, "shrunk_circumstances"));
+    out->outcome.result.circumstances =
+        p->has_other_cause ? out->shrunk : circumstances_read(json_member(record, "circumstances"));
+    out->known_line = json_member_copy(record, "known_line");
+    out->text = json_member_copy(record, "text");
+    out->again = json_member_copy(record, "again");
+    out->scenario = json_member_copy(record, "scenario_text");
+    out->report = find_file(json_member_copy(record, "report"), p->place.file);
+    out->saved_run = find_file(json_member_copy(record, "artefact"), p->place.file);
+    json_object_put(record);
+}
+
+void merged_finding_free(struct merged_finding *f) {
+    free(f->text), free(f->again), free(f->scenario), free(f->known_line);
+    free(f->report), free(f->saved_run);
+}
+
+static bool add_finding(struct merge *m, struct json_object *record, const char *text,
+                        struct record_place place) {
+    struct listed_finding f;
+    if (!read_finding(&f, record, text, place)) return false;
     m->findings = grow(m->findings, m->finding_count, sizeof f);
     m->findings[m->finding_count++] = f;
     return true;
@@ -131,13 +185,14 @@ static void add_notice(struct merge *m, struct json_object *record) {
 }
 
 /* The record was parsed from the text. Objects of other types are ignored. */
-static bool add_record(struct merge *m, const char *file, struct json_object *record,
-                       const char *text, size_t length) {
+static bool add_record(struct merge *m, struct json_object *record, const char *text,
+                       struct record_place place) {
+    const char *file = place.file;
     shard_migrate(record);
     const char *type = json_member_text(record, "type");
     bool is_known = true;
     if (type != NULL && strcmp(type, "finding") == 0)
-        is_known = add_finding(m, file, record, text, length);
+        is_known = add_finding(m, record, text, place);
     if (type != NULL && strcmp(type, "summary") == 0) is_known = add_shard(m, file, record);
     if (type != NULL && (strcmp(type, "warning") == 0 || strcmp(type, "error") == 0))
         add_notice(m, record);
@@ -151,9 +206,10 @@ static bool add_record(struct merge *m, const char *file, struct json_object *re
 
 /* A record may begin anywhere in a line: after a node's unterminated output, which may contain zero
  * bytes, or after the prefix of a log collector. The marker cannot occur within a JSON string. */
-static bool read_line(struct merge *m, const char *file, unsigned long number, const char *line,
-                      size_t length) {
+static bool read_line(struct merge *m, unsigned long number, const char *line,
+                      struct record_place whole) {
     static const char marker[] = "{\"type\":\"";
+    const size_t length = whole.size;
     bool is_corrupt = false;
     for (const char *at = line; at < line + length;) {
         if (at != line || *at != '{')
@@ -162,13 +218,16 @@ static bool read_line(struct merge *m, const char *file, unsigned long number, c
         size_t size;
         struct json_object *record = json_parse(at, (size_t)(line + length - at), &size);
         const bool is_whole = record != NULL;
-        const bool is_known = !is_whole || add_record(m, file, record, at, size);
+        const struct record_place place = {
+            whole.file, whole.offset < 0 ? -1 : whole.offset + (at - line), size};
+        const bool is_known = !is_whole || add_record(m, record, at, place);
         json_object_put(record);
         if (!is_known) return false;
         if (!is_whole && strncmp(at, marker, strlen(marker)) == 0) is_corrupt = true;
         at += is_whole ? size : 1;
     }
-    if (is_corrupt) m->input->warn("%s:%lu: ignoring a truncated or malformed line", file, number);
+    if (is_corrupt)
+        m->input->warn("%s:%lu: ignoring a truncated or malformed line", whole.file, number);
     return true;
 }
 
@@ -181,11 +240,15 @@ bool merge_read_file(struct merge *m, const char *file) {
     bool is_good = true;
     m->notice_first = json_length(m->notices);
     FILE *in = fopen(file, "r");
+    struct stat status;
+    const bool is_regular =
+        in != NULL && fstat(fileno(in), &status) == 0 && S_ISREG(status.st_mode);
     for (unsigned long number = 1; in != NULL && is_good; number++) {
+        const off_t offset = is_regular ? ftello(in) : -1;
         ssize_t length = getline(&line, &size, in);
         if (length < 0) break;
         if (number == 1) text_file_is_utf8(line, (size_t)length, &encoding);
-        is_good = read_line(m, file, number, line, (size_t)length);
+        is_good = read_line(m, number, line, (struct record_place){file, offset, (size_t)length});
     }
     if (is_good && (in == NULL || !feof(in)))
         verdict_add(&m->verdict, EXIT_USAGE, "input", "%s: %s", file, strerror(errno));

@@ -2,6 +2,8 @@
 #ifndef MERGE_READ_H
 #define MERGE_READ_H
 
+#include <sys/types.h>
+
 #include "campaign.h"
 #include "known.h"
 #include "node/catalog/node_facts.h"
@@ -21,16 +23,43 @@ struct merge_input {
     __attribute__((format(printf, 1, 2))) void (*warn)(const char *format, ...);
 };
 
-/* A finding as its shard reported it. The strings are owned; those after `line` may be NULL. */
+struct record_place {
+    const char *file; /* Borrowed. */
+    off_t offset;     /* -1: the file is a pipe, or something else that can be read only once. */
+    size_t size;
+};
+
+/* A campaign can have very many findings, and a merge shows only one for each signature. So it keeps
+ * only the members by which it sorts and counts them, and reads a record again when it needs more.
+ * The strings are owned. */
+struct listed_finding {
+    uint64_t seed;
+    char *signature;
+    char stem[64];         /* Identifies the signature in file names and HTML ids. */
+    char *build, *profile; /* They may be NULL. */
+    size_t scenario_lines; /* SIZE_MAX: there is no scenario. */
+    enum outcome_kind kind;
+    enum exit_code code;
+    enum check_id check; /* CHECK_COUNT: none has fired. */
+
+    /* The merge sets these. */
+    struct known_entry *known; /* The entry that its own run matches, or NULL. */
+    bool is_shrunk;       /* Set with `known`: the circumstances of its shrunk run are known. */
+    bool has_other_cause; /* They do not match that entry, and replace those of its own run. */
+
+    /* Private. */
+    struct record_place place;
+    char *copy; /* The record, if its file cannot be read again. */
+    uint64_t hash;
+};
+
+/* A finding as its shard reported it. The strings are owned, and may be NULL, except for `signature`. */
 struct merged_finding {
     struct outcome outcome;      /* Only its seed, kind, check and circumstances are set. */
     struct circumstances shrunk; /* Those of its shrunk run; they may be unknown. */
-    char *signature;
-    char stem[64]; /* Identifies the signature in file names and HTML ids. */
-    char *line;    /* The whole JSON record. */
-    char *text, *again, *scenario, *known_line, *build, *profile;
+    const char *signature;
+    char *text, *again, *scenario, *known_line;
     char *report, *saved_run; /* Paths that are valid in our working directory. */
-    size_t scenario_lines;    /* SIZE_MAX: there is no scenario. */
 };
 
 struct merged_shard {
@@ -42,7 +71,7 @@ struct merged_shard {
 
 struct merge {
     const struct merge_input *input; /* Borrowed. */
-    struct merged_finding *findings;
+    struct listed_finding *findings;
     size_t finding_count;
     struct merged_shard *shards;
     size_t shard_count;
@@ -61,5 +90,13 @@ struct merge {
 /* Appends the records of the file to the findings and shards. Returns false if a record is from an
  * unknown version, which the verdict then reports. */
 bool merge_read_file(struct merge *m, const char *file);
+
+/* Returns the whole JSON record, which the caller frees. Exits if its file has changed. */
+char *listed_finding_line(const struct listed_finding *p);
+void listed_finding_free(struct listed_finding *p);
+
+/* The result borrows from the listed finding. It may exit like that function. */
+void merged_finding_load(struct merged_finding *out, const struct listed_finding *p);
+void merged_finding_free(struct merged_finding *f);
 
 #endif

@@ -19,7 +19,7 @@ static bool add_shards(struct differential *d, struct merge *m) {
 }
 
 /* A finding without a row is one of nondeterminism, which no base excuses. */
-static bool keep(struct differential *d, const struct merged_finding *f) {
+static bool keep(struct differential *d, const struct listed_finding *f) {
     for (struct compared *row = d->rows; row != differential_end(d); row++) {
         if (strcmp(row->signature, f->signature) != 0) continue;
         row->decision = differential_decide(d, row);
@@ -39,13 +39,13 @@ bool differential_merge(struct differential *d, struct merge *m) {
     d->is_merged = true;
     if (!add_shards(d, m)) return false;
     for (size_t i = 0; i < m->finding_count; i++) {
-        struct merged_finding *f = &m->findings[i];
+        struct listed_finding *f = &m->findings[i];
         if (!keep(d, f)) {
-            merged_finding_free(f);
+            listed_finding_free(f);
             continue;
         }
-        verdict_add_outcome(&m->verdict, &f->outcome);
-        others += f->outcome.kind == OUTCOME_NONDETERMINISTIC;
+        verdict_add_failure(&m->verdict, f->code);
+        others += f->kind == OUTCOME_NONDETERMINISTIC;
         m->findings[kept++] = *f;
     }
     m->result.findings = m->finding_count = kept;
