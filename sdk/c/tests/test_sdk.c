@@ -69,10 +69,25 @@ static void test_crashes(void) {
     record_log_close(&log);
 }
 
+/* Method: the definition, a bit at a time, is compared for each size and alignment. */
+static void test_checksums(void) {
+    unsigned char bytes[200];
+    for (size_t i = 0; i < sizeof bytes; i++) bytes[i] = (unsigned char)(i * i * 31 + i / 3);
+    assert(record_crc(0, "123456789", 9) == 0xcbf43926);
+    for (size_t start = 0; start < 16; start++) {
+        const uint32_t before = record_crc(0, bytes, start);
+        uint32_t state = ~before;
+        for (size_t end = start; end < sizeof bytes; end++) {
+            assert(record_crc(before, bytes + start, end - start) == ~state);
+            state ^= bytes[end];
+            for (int bit = 0; bit < 8; bit++) state = state >> 1 ^ (state & 1 ? 0xedb88320 : 0);
+        }
+    }
+}
+
 /* Method: each byte of the second record is flipped, or is the first of zeros, or of nothing. */
 static void test_torn_tails(void) {
     enum { FIRST = RECORD_HEADER_SIZE + 3, BOTH = FIRST + RECORD_HEADER_SIZE + 11 };
-    assert(record_crc(0, "123456789", 9) == 0xcbf43926);
     for (uint64_t at = FIRST; at < BOTH; at++) {
         for (int damage = 0; damage < 3; damage++) {
             struct record_log log;
@@ -180,9 +195,9 @@ static void test_interrupted_repair(void) {
 }
 
 int main(void) {
-    void (*const tests[])(void) = {test_helpers, test_crashes,           test_torn_tails,
-                                   test_rewrite, test_short_writes,      test_retried_sync,
-                                   test_repair,  test_interrupted_repair};
+    void (*const tests[])(void) = {test_helpers,      test_crashes, test_checksums,
+                                   test_torn_tails,   test_rewrite, test_short_writes,
+                                   test_retried_sync, test_repair,  test_interrupted_repair};
     for (size_t i = 0; i < sizeof tests / sizeof *tests; i++) {
         fake_open(&fake, NULL);
         tests[i]();

@@ -171,7 +171,7 @@ pub(crate) unsafe fn read_config(
 unsafe extern "C" fn start<N: Node>(host: *mut ffi::Host, raw: *const ffi::Config) -> *mut c_void {
     let (config, options) = unsafe { read_config(raw, N::OPTIONS) };
     let host = unsafe { Host::attach(host, &config, options) };
-    panic::install_hook();
+    panic::install_hook(N::EXTENSIONS.contains(&Extension::FileErrors));
     let node = panic::catch(&host, || N::start(host.clone(), &config));
     let (has_panicked, stacks) = (node.is_none(), CString::default());
     Box::into_raw(Box::new(Instance { host, node, has_panicked, stacks })).cast()

@@ -103,6 +103,10 @@ impl Host {
         }))
     }
 
+    pub(crate) fn is_tracing(&self) -> bool {
+        self.0.is_tracing
+    }
+
     pub(crate) fn detach(&self) {
         self.0.raw.set(ptr::null_mut());
     }

@@ -19,18 +19,28 @@ thread_local! {
     static IS_IN_MACHINE: Cell<bool> = const { Cell::new(false) };
 }
 
-pub fn install_hook() {
+pub fn install_hook(handles_file_errors: bool) {
     static ONCE: Once = Once::new();
     ONCE.call_once(|| {
         let previous = panic::take_hook();
         panic::set_hook(Box::new(move |info| match info.location() {
             Some(at) if cfg!(panic = "unwind") && is_caught() => {
-                let site = Site { file: at.file().into(), line: at.line(), backtrace: backtrace() };
+                let is_exit = handles_file_errors && is_over_file_error(info.payload_as_str());
+                let backtrace = if is_exit { String::new() } else { backtrace() };
+                let site = Site { file: at.file().into(), line: at.line(), backtrace };
                 LAST_SITE.with(|last| last.set(Some(site)));
             }
             _ => previous(info),
         }));
     });
+}
+
+/// Such a panic is no finding, but only ends the node. The first backtrace of a process takes as long
+/// as a dozen seeds. A traced run still gets one, in case the error was not injected.
+fn is_over_file_error(message: Option<&str>) -> bool {
+    let message = message.unwrap_or_default();
+    Host::current().is_some_and(|host| !host.is_tracing())
+        && (message.contains("Input/output error") || message.contains("No space left on device"))
 }
 
 fn is_caught() -> bool {
@@ -72,7 +82,7 @@ pub fn abort_on_panic<T>(call: impl FnOnce() -> T) -> T {
     unsafe extern "C" {
         fn __assert_fail(expression: Text, file: Text, line: c_uint, function: Text) -> !;
     }
-    install_hook();
+    install_hook(false);
     IS_IN_MACHINE.with(|flag| flag.set(true));
     let result = panic::catch_unwind(AssertUnwindSafe(call));
     IS_IN_MACHINE.with(|flag| flag.set(false));
