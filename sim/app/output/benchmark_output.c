@@ -6,7 +6,7 @@
 
 #include "base/os/terminal/output.h"
 
-enum { NAME_WIDTH = 22, FIGURE_WIDTH = 10 };
+enum { NAME_WIDTH = 32, FIGURE_WIDTH = 10 };
 
 /* ---- tables ---- */
 
@@ -17,11 +17,14 @@ static void print_heading(FILE *out) {
     fputc('\n', out);
 }
 
-static void print_row(FILE *out, const char *name, const struct benchmark_figures *f) {
+/* `worse` names the figure that has become worse, or is NULL. */
+static void print_row(FILE *out, const char *name, const struct benchmark_figures *f,
+                      const char *worse) {
     fprintf(out, "  %-*s%4" PRIu64, NAME_WIDTH, name, f->runs);
     for (enum figure i = 0; i < FIGURE_COUNT; i++)
         fprintf(out, " %*s", FIGURE_WIDTH, benchmark_mean(f, i).text);
     if (f->unrecovered > 0) fprintf(out, "  (%" PRIu64 " did not recover)", f->unrecovered);
+    if (worse != NULL) fprintf(out, "  (worse: %s)", worse);
     fputc('\n', out);
 }
 
@@ -34,24 +37,25 @@ void benchmarks_print(FILE *out, const struct benchmark benchmarks[BENCHMARK_COU
     print_heading(out);
     for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
         const struct benchmark_figures figures = benchmark_figures(&benchmarks[i]);
-        if (figures.runs > 0) print_row(out, benchmark_texts[i].name, &figures);
-        else print_skipped(out, benchmark_texts[i].name, benchmarks[i].needs);
+        if (figures.runs > 0) print_row(out, benchmark_name(i).text, &figures, NULL);
+        else if (benchmarks[i].seeds > 0)
+            print_skipped(out, benchmark_name(i).text, benchmarks[i].needs);
     }
 }
 
-void benchmark_pairs_print(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]) {
-    size_t printed = 0;
-    for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
-        if (benchmark_pair_is_empty(&pairs[i])) continue;
-        if (printed++ == 0) {
+void benchmark_pairs_print(FILE *out, const struct benchmark_pairs *pairs) {
+    for (size_t i = 0; i < pairs->count; i++) {
+        const struct benchmark_pair *p = &pairs->items[i];
+        if (i == 0) {
             fputc('\n', out);
             print_heading(out);
         }
-        if (pairs[i].needs != NULL) {
-            print_skipped(out, benchmark_texts[i].name, pairs[i].needs);
+        if (p->needs != NULL) {
+            print_skipped(out, p->name.text, p->needs);
         } else {
-            print_row(out, benchmark_texts[i].name, &pairs[i].node);
-            print_row(out, "  base", &pairs[i].base);
+            print_row(out, p->name.text, &p->node,
+                      p->is_worse ? figure_words[p->figure].name : NULL);
+            print_row(out, "  base", &p->base, NULL);
         }
     }
 }
@@ -59,17 +63,17 @@ void benchmark_pairs_print(FILE *out, const struct benchmark_pair pairs[BENCHMAR
 /* ---- the summary ---- */
 
 /* Elections and unanswered requests are so few that their ratio means little. */
-static void print_largest_ratio(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]) {
+static void print_largest_ratio(FILE *out, const struct benchmark_pairs *pairs) {
     double largest = 0;
     const char *benchmark = NULL, *figure = NULL;
-    for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
-        const struct benchmark_pair *p = &pairs[i];
+    for (size_t i = 0; i < pairs->count; i++) {
+        const struct benchmark_pair *p = &pairs->items[i];
         for (enum figure f = 0; f < FIGURE_ELECTIONS && p->needs == NULL && p->crash == NULL; f++) {
             const double ratio =
                 p->base.means[f] > 0 ? (double)p->node.means[f] / (double)p->base.means[f] : 0;
             if (ratio <= largest) continue;
             largest = ratio;
-            benchmark = benchmark_texts[i].name;
+            benchmark = p->name.text;
             figure = figure_words[f].name;
         }
     }
@@ -77,10 +81,11 @@ static void print_largest_ratio(FILE *out, const struct benchmark_pair pairs[BEN
         fprintf(out, "; largest ratio %.2f (%s of %s)", largest, figure, benchmark);
 }
 
-void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]) {
-    size_t count = 0, worse = 0, failed = 0, skipped = 0;
-    for (const struct benchmark_pair *p = pairs; p < pairs + BENCHMARK_COUNT; p++) {
-        count += !benchmark_pair_is_empty(p);
+void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pairs *pairs) {
+    const size_t count = pairs->count;
+    size_t worse = 0, failed = 0, skipped = 0;
+    for (size_t i = 0; i < count; i++) {
+        const struct benchmark_pair *p = &pairs->items[i];
         worse += p->is_worse;
         failed += p->crash != NULL;
         skipped += p->needs != NULL && p->crash == NULL;

@@ -8,10 +8,10 @@
 
 /* Each prints a table: that of one build, or that of both. */
 void benchmarks_print(FILE *out, const struct benchmark benchmarks[BENCHMARK_COUNT]);
-void benchmark_pairs_print(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]);
+void benchmark_pairs_print(FILE *out, const struct benchmark_pairs *pairs);
 
 /* Prints a line that says how many are worse, and how many were not compared, with the largest
  * ratio of any figure to that of the base. */
-void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]);
+void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pairs *pairs);
 
 #endif

@@ -98,7 +98,7 @@ void differential_print(FILE *out, const struct differential *d, bool lists_all)
         if (has_row && length > width) width = length;
         counts[table_of(row)]++;
     }
-    if (lists_all) benchmark_pairs_print(out, d->benchmarks);
+    if (lists_all) benchmark_pairs_print(out, &d->benchmarks);
     /* The lines that matter most come last, next to the verdict. */
     for (int i = TABLE_COUNT - 1; i >= 0; i--) print_table(out, d, i, width, lists_all);
     fputs("\nbase ", out);
@@ -108,5 +108,5 @@ void differential_print(FILE *out, const struct differential *d, bool lists_all)
         if (i <= DIFF_OLD || counts[i] > 0)
             fprintf(out, "%s %zu %s", i > 0 ? "," : "", counts[i], table_name(i));
     fputs(has_more ? " (-v lists them)\n" : "\n", out);
-    benchmark_pairs_print_counts(out, d->benchmarks);
+    benchmark_pairs_print_counts(out, &d->benchmarks);
 }

@@ -84,7 +84,8 @@ static const struct field diagnosis_rows[] = {
 static const struct field benchmark_rows[] = {
     {"node, base", "the `runs` of each build, those that stayed `unrecovered`, and their means: "
                    "`time_us`, `packets`, `bytes`, `syncs`, `disk_bytes`, `disk_bytes_max`, "
-                   "`elections_per_100_runs` and `unanswered_per_100_runs`"},
+                   "`elections_per_100_runs`, `unanswered_per_100_runs` and "
+                   "`unserved_per_100_runs`"},
     {"needs", "why the benchmark was skipped, or `null`"},
     {"crash", "the signature of a crash or hang that the base lacks, or `null`"},
     {"worse, again", "the first mean that has become worse, and the command of its worst run or "
@@ -173,7 +174,7 @@ static const struct field kinds_rows[] = {
     {"first-violation", "exit 0: with --base, the run of a new finding has an earlier violation "
                         "that the base lacks in that seed"},
     {"poor-service",
-     "exit 0: with check-node, a disturbance that Raft can hide has reached the clients"},
+     "exit 0: with check-node, a benchmark costs more than its condition must cost any Raft"},
     {"growth", "exit 0: an idle cluster uses ever more of a resource, or that test is undecided"},
     {"slow-recovery", "exit 0: with --base, a recovery benchmark has become worse"},
     {"unrepeated", "exit 4: a run has failed, and passed when it was run again"},

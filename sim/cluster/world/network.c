@@ -57,6 +57,8 @@ static bool __attribute__((cold)) take_large(struct network *n, uint32_t slot, u
 uint32_t network_put(struct network *n, node_id source, node_id target, const void *bytes,
                      uint32_t size) {
     assert(size % 8 == 0);
+    n->sent_count++;
+    n->sent_size += size;
     uint32_t slot = take_slot(n);
     if (slot == 0 || (size > NODE_PACKET_MAX && !take_large(n, slot, size))) return 0;
     struct packet *p = &n->packets[slot];

@@ -67,6 +67,8 @@ struct network {
     uint32_t used, free_first; /* Slots 1..used were used, and those in the list are free again. */
     /* The packets that have found no room, and the step that has sent the last of them. */
     uint64_t overflow_count, overflow_step;
+    uint64_t sent_count,
+        sent_size;     /* All packets so far, and their bytes. No step depends on them. */
     size_t large_size; /* The bytes of the packets above NODE_PACKET_MAX, which are on the heap. */
     struct packet packets[NETWORK_PACKETS_MAX + 1];
     unsigned char *large_bytes[NETWORK_PACKETS_MAX + 1]; /* Valid for those packets. */

@@ -26,7 +26,7 @@ struct series {
 /* ---- a worker ---- */
 
 struct task {
-    struct observer observer; /* It is the first member, so that count_action() finds the task. */
+    struct observer observer; /* It is the first member, so that count_sync() finds the task. */
     size_t index;
     struct benchmark_run run;
     /* Of the run with all checks, and of that without them. Each has an empty signature if there is none. */
@@ -34,7 +34,7 @@ struct task {
     bool is_checked;
     struct play_result played;
     char needs[BENCHMARK_NEEDS_SIZE]; /* If it is not empty, the run does not count. */
-    bool is_impossible;
+    bool is_impossible, has_hung;
 };
 
 static void rule_out(struct task *t, const char *needs) {
@@ -51,16 +51,11 @@ static uint64_t measure_disk(const struct cluster *c, node_id id, uint64_t figur
     return bytes;
 }
 
-static void count_action(struct observer *self, const struct cluster *c,
-                         const struct performed *p) {
+static void count_sync(struct observer *self, const struct cluster *c, const struct performed *p) {
     uint64_t *figures = ((struct task *)self)->run.figures;
-    if (p->action->type == ACTION_SYNC) {
-        figures[FIGURE_SYNCS]++;
-        measure_disk(c, p->action->node, figures);
-    }
-    if (p->packet == NULL) return;
-    figures[FIGURE_PACKETS]++;
-    figures[FIGURE_BYTES] += p->packet->whole_size;
+    if (p->action->type != ACTION_SYNC) return;
+    figures[FIGURE_SYNCS]++;
+    measure_disk(c, p->action->node, figures);
 }
 
 static bool is_unanswered(const struct player *p, const struct statement *request) {
@@ -70,53 +65,74 @@ static bool is_unanswered(const struct player *p, const struct statement *reques
     return client_history_is_pending(&p->history, p->scenario, name);
 }
 
-static void count_requests(const struct player *p, size_t first, struct benchmark_run *run) {
+static uint64_t count_unanswered(const struct player *p, size_t first) {
+    uint64_t count = 0;
     for (const struct statement *s = p->scenario->statements + first;
-         s < p->scenario->statements + p->next; s++) {
-        if (s->form != FORM_PROPOSE && s->form != FORM_READ) continue;
-        run->requests++;
-        run->figures[FIGURE_UNANSWERED] += is_unanswered(p, s) ? 100 : 0;
-    }
+         s < p->scenario->statements + p->next; s++)
+        count += (s->form == FORM_PROPOSE || s->form == FORM_READ) && is_unanswered(p, s);
+    return count;
 }
 
-/* A client or an operator who has waited in vain with `run until` sends the next request. */
-static void play_measured_part(struct player *p) {
-    for (;;) {
-        scenario_play_to(p, p->scenario->statement_count);
-        const struct statement *last = &p->scenario->statements[p->result->statement];
-        const bool awaits_request = last->form == FORM_ACKNOWLEDGED ||
-                                    last->form == FORM_READ_VALUE || last->form == FORM_LEADER;
-        if (p->result->outcome != PLAY_UNMET || last->clause != CLAUSE_UNTIL || !awaits_request)
-            return;
-        p->result->outcome = PLAY_PASSED;
+static bool awaits_request(const struct statement *s) {
+    return s->clause == CLAUSE_UNTIL &&
+           (s->form == FORM_ACKNOWLEDGED || s->form == FORM_READ_VALUE || s->form == FORM_LEADER);
+}
+
+/* Plays the statements before `end`, and returns the time that they have taken. A client or an operator who has waited in vain
+ * sends the next request, and that wait is left out. The elections and requests of a set-up do not count. */
+static uint64_t play_to(struct player *p, size_t end, struct benchmark_run *run) {
+    const struct cluster *c = p->simulator->cluster;
+    uint64_t time_us = 0;
+    for (bool is_setup = false; p->next < end && p->result->outcome == PLAY_PASSED;) {
+        const struct statement *s = &p->scenario->statements[p->next];
+        const uint64_t from_us = c->clock_us, elections = c->counts[COVERAGE_ELECTION];
+        if (statement_has(s, TRAIT_SETUP_MARK)) is_setup = s->form == FORM_SETUP;
+        scenario_play_to(p, p->next + 1);
+        if (is_setup) continue;
+        run->figures[FIGURE_ELECTIONS] += 100 * (c->counts[COVERAGE_ELECTION] - elections);
+        run->requests += awaits_request(s);
+        if (awaits_request(s) && p->result->outcome == PLAY_UNMET) {
+            run->figures[FIGURE_UNSERVED] += 100;
+            p->result->outcome = PLAY_PASSED;
+        } else {
+            time_us += c->clock_us - from_us;
+        }
     }
+    return time_us;
 }
 
 static void measure(struct task *t, struct simulator *s, const struct scenario *scenario) {
-    enum { EVENTS_MAX = 200 * 1000 }; /* In a message storm, the time limit may never come. */
+    enum { EVENTS_MAX = 100 * 1000 }; /* In a message storm, the time limit may never come. */
     static struct player player;
+    struct cluster *c = s->cluster;
     struct play_result *played = &t->played;
+    uint64_t *figures = t->run.figures;
     const struct play_options options = {.seed = t->run.seed, .events_max = EVENTS_MAX};
+    const size_t first = benchmark_first_measured(scenario);
     scenario_play_begin(&player, s, scenario, &options, played);
-    const size_t first = (size_t)(scenario_find(scenario, FORM_SETUP_END) - scenario->statements);
-    scenario_play_to(&player, first);
+    play_to(&player, first, &t->run);
     const char *needs = requirement_of_setup(scenario, played);
     if (needs != NULL) {
         snprintf(t->needs, sizeof t->needs, "%s", needs);
         return;
     }
-    const uint64_t from_us = played->clock_us, elections = s->cluster->counts[COVERAGE_ELECTION];
-    t->observer.observe = count_action;
-    s->cluster->observer = &t->observer;
-    play_measured_part(&player);
-    s->cluster->observer = NULL;
-    count_requests(&player, first, &t->run);
-    t->run.figures[FIGURE_ELECTIONS] = 100 * (s->cluster->counts[COVERAGE_ELECTION] - elections);
-    FOR_EACH_NODE (id, cluster_ids(s->cluster))
-        t->run.figures[FIGURE_DISK] += measure_disk(s->cluster, id, t->run.figures);
+
+    const uint64_t from_us = c->clock_us, packets = c->network.sent_count,
+                   bytes = c->network.sent_size;
+    t->observer.observe = count_sync;
+    c->observer = &t->observer;
+    const uint64_t time_us = play_to(&player, scenario->statement_count, &t->run);
+    c->observer = NULL;
+
+    figures[FIGURE_PACKETS] = c->network.sent_count - packets;
+    figures[FIGURE_BYTES] = c->network.sent_size - bytes;
+    figures[FIGURE_UNANSWERED] = 100 * count_unanswered(&player, first);
+    FOR_EACH_NODE (id, cluster_ids(c)) figures[FIGURE_DISK] += measure_disk(c, id, figures);
+    t->run.elapsed_us = c->clock_us - from_us;
     t->run.is_at_limit = checks_undecided(s->checks) != NULL;
+    t->run.has_failed = played->violation.is_found || played->broken != 0;
     t->run.has_recovered = played->outcome == PLAY_PASSED;
-    if (t->run.has_recovered) t->run.figures[FIGURE_TIME] = played->clock_us - from_us;
+    if (t->run.has_recovered) figures[FIGURE_TIME] = time_us;
 }
 
 /* A run that breaks a promise to the node shows nothing about it. Returns NULL then. */
@@ -188,21 +204,35 @@ static bool next_task(void *context, void *state) {
     return false;
 }
 
-/* A run that crashes has not recovered. Hangs take too long to be repeated with each seed. */
+/* A run that crashes has not recovered. Hangs take too long to be repeated with each seed and condition. */
 static bool record_crash(void *context, void *state, const struct subprocess *worker) {
     struct task *t = state;
     struct outcome crash = {0};
     (void)context;
     supervisor_report(worker, &(struct cluster_place){0}, &crash);
+    t->run.has_failed = true;
     struct benchmark_failure *f = add_failure(t);
     if (f != NULL) outcome_signature(&crash, f->signature);
-    if (worker->state == SUBPROCESS_HUNG) rule_out(t, "a node that does not hang");
+    t->has_hung = worker->state == SUBPROCESS_HUNG;
+    if (t->has_hung) rule_out(t, "a node that does not hang");
     return false;
+}
+
+static void skip_later_conditions(struct benchmark benchmarks[BENCHMARK_COUNT],
+                                  const struct task *t) {
+    for (size_t i = t->index + 1; i < BENCHMARK_CELL_COUNT && i != benchmark_healthy(i); i++) {
+        struct benchmark *b = &benchmarks[i];
+        b->seeds = b->seeds_wanted;
+        b->run_count = 0;
+        b->is_impossible = true;
+        memcpy(b->needs, t->needs, sizeof b->needs);
+    }
 }
 
 static bool merge_task(void *context, const void *state) {
     const struct task *t = state;
-    struct benchmark *b = &((const struct series *)context)->benchmarks[t->index];
+    struct benchmark *benchmarks = ((const struct series *)context)->benchmarks,
+                     *b = &benchmarks[t->index];
     if (b->is_impossible) return true;
     for (size_t i = 0; i < 2; i++)
         if (t->failures[i].signature[0] != 0) b->failures[b->failure_count++] = t->failures[i];
@@ -210,11 +240,12 @@ static bool merge_task(void *context, const void *state) {
     else snprintf(b->needs, sizeof b->needs, "%.*s", BENCHMARK_NEEDS_SIZE - 1, t->needs);
     b->is_impossible = t->is_impossible;
     if (b->is_impossible) b->run_count = 0;
+    if (t->has_hung) skip_later_conditions(benchmarks, t);
     return true;
 }
 
 bool benchmarks_run(const struct campaign *c, struct benchmark benchmarks[BENCHMARK_COUNT]) {
-    assert(benchmark_texts[BENCHMARK_COUNT].name == NULL);
+    assert(benchmark_files[BENCHMARK_FILE_COUNT].name == NULL);
     const struct worker_pool pool = {.workers = c->workers,
                                      .tasks_max = 2 * c->workers,
                                      .hang_seconds = c->hang_seconds,

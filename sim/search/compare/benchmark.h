@@ -1,4 +1,4 @@
-/* benchmark.h - measures what the recovery benchmarks (benchmark_scenario.h) cost one build. The figures are
+/* benchmark.h - measures what the benchmarks (benchmark_table.h) cost one build. The figures are
  * those of the simulation, so they are the same on every machine. */
 #ifndef BENCHMARK_H
 #define BENCHMARK_H
@@ -7,14 +7,16 @@
 #include "search/campaign/outcome.h"
 
 enum figure {
-    FIGURE_TIME,    /* In microseconds. A run that never recovers counts at its limit. */
-    FIGURE_PACKETS, /* Those that have arrived or were lost. */
+    /* In microseconds, without the waits for unserved requests. A run that never recovers counts at its limit. */
+    FIGURE_TIME,
+    FIGURE_PACKETS, /* Those that were sent. */
     FIGURE_BYTES,   /* The size of those packets. */
     FIGURE_SYNCS,
     FIGURE_DISK,       /* The bytes on all disks at the end. */
     FIGURE_DISK_MAX,   /* The most bytes on one disk, at any of its syncs or at the end. */
     FIGURE_ELECTIONS,  /* Those that were won, in hundredths, because their mean is small. */
     FIGURE_UNANSWERED, /* The requests without any reply at the end, also in hundredths. */
+    FIGURE_UNSERVED,   /* The requests that have not succeeded in time, in hundredths. */
     FIGURE_COUNT
 };
 
@@ -22,9 +24,11 @@ enum { BENCHMARK_SEEDS_MAX = 32, BENCHMARK_NEEDS_SIZE = 80 };
 
 struct benchmark_run {
     uint64_t seed, figures[FIGURE_COUNT];
-    uint32_t requests; /* The proposals and reads that it has sent after the set-up. */
+    uint64_t elapsed_us; /* The whole measured time. */
+    uint32_t requests;   /* Those that it has waited for. */
     bool has_recovered;
     bool is_at_limit; /* A limit of raftsim has ended it, such as that of the length of a log. */
+    bool has_failed;  /* The node has crashed or panicked, or the run has broken a promise to it. */
 };
 
 /* A run in which a check has failed, or a node has died or hung, even during the set-up. */

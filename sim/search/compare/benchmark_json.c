@@ -1,7 +1,6 @@
 /* benchmark_json.c - writes and reads the figures of both builds. */
 #include "benchmark_json.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/common/encoding/json_reader.h"
@@ -13,7 +12,8 @@ static const char *const figure_names[] = {[FIGURE_TIME] = "time_us",
                                            [FIGURE_DISK] = "disk_bytes",
                                            [FIGURE_DISK_MAX] = "disk_bytes_max",
                                            [FIGURE_ELECTIONS] = "elections_per_100_runs",
-                                           [FIGURE_UNANSWERED] = "unanswered_per_100_runs"};
+                                           [FIGURE_UNANSWERED] = "unanswered_per_100_runs",
+                                           [FIGURE_UNSERVED] = "unserved_per_100_runs"};
 
 static void put_figures(struct json_writer *w, const char *name,
                         const struct benchmark_figures *f) {
@@ -24,13 +24,11 @@ static void put_figures(struct json_writer *w, const char *name,
     json_close(w);
 }
 
-void benchmark_pairs_put(struct json_writer *w,
-                         const struct benchmark_pair pairs[BENCHMARK_COUNT]) {
+void benchmark_pairs_put(struct json_writer *w, const struct benchmark_pairs *pairs) {
     json_begin_object(w, "benchmarks");
-    for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
-        const struct benchmark_pair *p = &pairs[i];
-        if (benchmark_pair_is_empty(p)) continue;
-        json_begin_object(w, benchmark_texts[i].name);
+    for (size_t i = 0; i < pairs->count; i++) {
+        const struct benchmark_pair *p = &pairs->items[i];
+        json_begin_object(w, p->name.text);
         put_figures(w, "node", &p->node);
         put_figures(w, "base", &p->base);
         json_put_string(w, "needs", p->needs);
@@ -52,25 +50,34 @@ static bool read_figures(struct json_object *object, struct benchmark_figures *o
            json_number(json_member(object, "unrecovered"), &out->unrecovered);
 }
 
-static bool read_pair(struct json_object *object, struct benchmark_pair *out) {
-    const char *worse = json_member_text(object, "worse");
-    free(out->needs), free(out->crash), free(out->again);
-    *out = (struct benchmark_pair){.needs = json_member_copy(object, "needs"),
-                                   .crash = json_member_copy(object, "crash"),
-                                   .is_worse = worse != NULL,
-                                   .again = json_member_copy(object, "again")};
-    while (worse != NULL && out->figure < FIGURE_COUNT &&
-           strcmp(worse, figure_names[out->figure]) != 0)
-        out->figure++;
-    return out->figure < FIGURE_COUNT && read_figures(json_member(object, "node"), &out->node) &&
-           read_figures(json_member(object, "base"), &out->base);
+/* Tables print the name as it is. */
+static bool read_name(const char *name, struct benchmark_name *out) {
+    const size_t length = strspn(name, "abcdefghijklmnopqrstuvwxyz-");
+    if (name[length] != 0 || length >= sizeof out->text) return false;
+    memcpy(out->text, name, length + 1);
+    return true;
 }
 
-bool benchmark_pairs_add_json(struct benchmark_pair pairs[BENCHMARK_COUNT],
-                              struct json_object *member) {
-    for (size_t i = 0; i < BENCHMARK_COUNT && member != NULL; i++) {
-        struct json_object *object = json_member(member, benchmark_texts[i].name);
-        if (object != NULL && !read_pair(object, &pairs[i])) return false;
-    }
+static bool add_pair(struct benchmark_pairs *pairs, const char *name, struct json_object *object) {
+    enum { PAIRS_MAX = 4096 }; /* Adding a pair takes linear time. */
+    const char *worse = json_member_text(object, "worse");
+    struct benchmark_pair pair = {.is_worse = worse != NULL};
+    while (worse != NULL && pair.figure < FIGURE_COUNT &&
+           strcmp(worse, figure_names[pair.figure]) != 0)
+        pair.figure++;
+    if (pairs->count == PAIRS_MAX || pair.figure == FIGURE_COUNT || !read_name(name, &pair.name) ||
+        !read_figures(json_member(object, "node"), &pair.node) ||
+        !read_figures(json_member(object, "base"), &pair.base))
+        return false;
+    pair.needs = json_member_copy(object, "needs");
+    pair.crash = json_member_copy(object, "crash");
+    pair.again = json_member_copy(object, "again");
+    benchmark_pairs_add(pairs, &pair);
+    return true;
+}
+
+bool benchmark_pairs_add_json(struct benchmark_pairs *pairs, struct json_object *member) {
+    for (struct lh_entry *at = json_members(member); at != NULL; at = at->next)
+        if (!add_pair(pairs, lh_entry_k(at), lh_entry_v(at))) return false;
     return true;
 }

@@ -1,6 +1,7 @@
 /* benchmark_pair.c - a figure is worse if its mean has grown by 30 %, by an amount that matters, and not by chance. */
 #include "benchmark_pair.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/os/exit_code.h"
@@ -27,9 +28,9 @@ static double explained_factor(const struct benchmark_builds *b, enum figure fig
 /* Returns the smallest increase that matters. A wait for the next heartbeat costs less. */
 static double increase_min(const struct benchmark_builds *b, enum figure figure) {
     static const double counts[FIGURE_COUNT] = {
-        [FIGURE_PACKETS] = 100,  [FIGURE_BYTES] = 16000,   [FIGURE_SYNCS] = 50,
-        [FIGURE_DISK] = 8000,    [FIGURE_DISK_MAX] = 4000, [FIGURE_ELECTIONS] = 50,
-        [FIGURE_UNANSWERED] = 50};
+        [FIGURE_PACKETS] = 100,   [FIGURE_BYTES] = 16000,   [FIGURE_SYNCS] = 50,
+        [FIGURE_DISK] = 8000,     [FIGURE_DISK_MAX] = 4000, [FIGURE_ELECTIONS] = 50,
+        [FIGURE_UNANSWERED] = 50, [FIGURE_UNSERVED] = 25};
     return figure == FIGURE_TIME ? (double)b->node.timing.heartbeat_us : counts[figure];
 }
 
@@ -48,7 +49,7 @@ static struct estimate estimate(const struct benchmark *b, enum figure figure, d
     return e;
 }
 
-/* A job compares about a hundred figures, and chance exceeds 3.5 standard deviations once in 4,000. */
+/* About a hundred figures of a job vary enough to matter, and chance exceeds 3.5 standard deviations once in 4,000. */
 static bool is_significant(double excess, double variance) {
     return excess > 0 && excess * excess > 3.5 * 3.5 * variance;
 }
@@ -143,8 +144,10 @@ static uint64_t worst_seed(const struct benchmark *b, enum figure figure) {
 void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
                           struct benchmark_pair *out) {
     const struct benchmark *node = &b->node.benchmarks[index], *base = &b->base.benchmarks[index];
-    *out =
-        (struct benchmark_pair){.node = benchmark_figures(node), .base = benchmark_figures(base)};
+    *out = (struct benchmark_pair){.name = benchmark_name(index),
+                                   .index = index,
+                                   .node = benchmark_figures(node),
+                                   .base = benchmark_figures(base)};
     if (!is_set_up(node) || !is_set_up(base))
         out->needs = exit_if_null(strdup(is_set_up(node) ? base->needs : node->needs));
     const struct benchmark_failure *crash = find_new_failure(b, index);
@@ -170,6 +173,21 @@ void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
 
 /* ---- all of them ---- */
 
+void benchmark_pairs_add(struct benchmark_pairs *pairs, const struct benchmark_pair *pair) {
+    pairs->items = exit_if_null(realloc(pairs->items, (pairs->count + 1) * sizeof *pair));
+    struct benchmark_pair *place = pairs->items + pairs->count++;
+    for (; place > pairs->items && strcmp(place[-1].name.text, pair->name.text) > 0; place--)
+        *place = place[-1];
+    *place = *pair;
+}
+
+void benchmark_pairs_free(struct benchmark_pairs *pairs) {
+    for (size_t i = 0; i < pairs->count; i++)
+        free(pairs->items[i].needs), free(pairs->items[i].crash), free(pairs->items[i].again);
+    free(pairs->items);
+    *pairs = (struct benchmark_pairs){0};
+}
+
 /* A campaign that a finding has stopped gets one seed, if it would have had any. */
 static uint64_t first_seeds(const struct campaign *c, uint64_t seeds, bool is_stopped) {
     const uint64_t planned = (c->last - c->first + 1) / CAMPAIGN_SEEDS_PER_BENCHMARK_SEED;
@@ -178,27 +196,40 @@ static uint64_t first_seeds(const struct campaign *c, uint64_t seeds, bool is_st
     return is_stopped && earned == 0 && planned > 0 ? 1 : earned;
 }
 
-bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base, uint64_t seeds,
-                         bool is_stopped, const char *const *old_signatures,
-                         struct benchmark_pair out[BENCHMARK_COUNT]) {
-    /* A node with a new bug may run each benchmark to its limit, and its job has already failed. */
-    enum { STOPPED_SEEDS_MAX = 8 };
-    struct benchmark_builds b = {.seeds_max = is_stopped ? STOPPED_SEEDS_MAX : BENCHMARK_SEEDS_MAX,
-                                 .node.timing = benchmark_timing(node->impl),
-                                 .base.timing = benchmark_timing(base->impl),
-                                 .old_signatures = old_signatures};
+/* Returns false after Ctrl-C, or with os_error set. */
+static bool run_rounds(const struct campaign *node, const struct campaign *base, uint64_t seeds,
+                       struct benchmark_builds *b) {
     bool has_more = false;
     for (size_t i = node->shard - 1; i < BENCHMARK_COUNT; i += node->shards)
-        has_more |= want_seeds(&b, i, first_seeds(node, seeds, is_stopped));
+        if (benchmark_is_selected(node->impl, i)) has_more |= want_seeds(b, i, seeds);
     while (has_more) {
-        if (!benchmarks_run(node, b.node.benchmarks) || !benchmarks_run(base, b.base.benchmarks))
+        if (!benchmarks_run(node, b->node.benchmarks) || !benchmarks_run(base, b->base.benchmarks))
             return false;
         has_more = false;
         for (size_t i = 0; i < BENCHMARK_COUNT; i++)
-            if (is_suspicious(&b, i))
-                has_more |= want_seeds(&b, i, 2 * (uint64_t)b.base.benchmarks[i].seeds);
+            if (is_suspicious(b, i))
+                has_more |= want_seeds(b, i, 2 * (uint64_t)b->base.benchmarks[i].seeds);
     }
-    for (size_t i = 0; i < BENCHMARK_COUNT; i++)
-        if (b.node.benchmarks[i].seeds > 0) benchmark_pair_judge(&b, i, &out[i]);
     return true;
+}
+
+bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base, uint64_t seeds,
+                         bool is_stopped, const char *const *old_signatures,
+                         struct benchmark_pairs *out) {
+    /* A node with a new bug may run each benchmark to its limit, and its job has already failed. */
+    enum { STOPPED_SEEDS_MAX = 8 };
+    struct benchmark_builds *b = exit_if_null(calloc(1, sizeof *b));
+    b->seeds_max = is_stopped ? STOPPED_SEEDS_MAX : BENCHMARK_SEEDS_MAX;
+    b->node.timing = benchmark_timing(node->impl);
+    b->base.timing = benchmark_timing(base->impl);
+    b->old_signatures = old_signatures;
+    const bool is_done = run_rounds(node, base, first_seeds(node, seeds, is_stopped), b);
+    for (size_t i = 0; i < BENCHMARK_COUNT && is_done; i++) {
+        if (b->node.benchmarks[i].seeds == 0) continue;
+        struct benchmark_pair pair;
+        benchmark_pair_judge(b, i, &pair);
+        benchmark_pairs_add(out, &pair);
+    }
+    free(b);
+    return is_done;
 }

@@ -20,8 +20,9 @@ struct benchmark_builds {
     uint32_t seeds_max; /* For each benchmark. */
 };
 
-/* It is all zeros if the benchmark has not run. */
 struct benchmark_pair {
+    struct benchmark_name name;
+    size_t index; /* Only the process that has run the benchmark knows it. */
     struct benchmark_figures node, base;
     char *needs;     /* Why it was skipped; owned, or NULL. */
     char *crash;     /* The signature of a failure that only the node has; owned, or NULL. */
@@ -32,9 +33,15 @@ struct benchmark_pair {
     char *again;        /* The command that replays it; owned, or NULL. */
 };
 
-static inline bool benchmark_pair_is_empty(const struct benchmark_pair *p) {
-    return p->needs == NULL && p->node.runs == 0;
-}
+/* The benchmarks that have run, in the order of their names. Those of a shard's file may have any names. All zeros: none. */
+struct benchmark_pairs {
+    struct benchmark_pair *items;
+    size_t count;
+};
+
+/* Takes over what the pair owns. */
+void benchmark_pairs_add(struct benchmark_pairs *pairs, const struct benchmark_pair *pair);
+void benchmark_pairs_free(struct benchmark_pairs *pairs);
 
 void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
                           struct benchmark_pair *out);
@@ -42,6 +49,6 @@ void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
  * stopped. Returns false after Ctrl-C, or with os_error set. */
 bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base, uint64_t seeds,
                          bool is_stopped, const char *const *old_signatures,
-                         struct benchmark_pair out[BENCHMARK_COUNT]);
+                         struct benchmark_pairs *out);
 
 #endif

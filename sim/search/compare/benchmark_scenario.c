@@ -1,12 +1,57 @@
-/* benchmark_scenario.c - adds the seed and the campaign's settings to the file of a benchmark. */
+/* benchmark_scenario.c - writes the text of a cell, and adds the seed and the campaign's settings to that of any benchmark. */
 #include "benchmark_scenario.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <string.h>
 
 #include "base/common/setting.h"
 #include "node/catalog/node_facts.h"
 #include "run/scenario/scenario_parse.h"
+
+enum { TEXT_SIZE = 16384 };
+static const char beginning[] = "The measurement begins here.";
+
+/* ---- a cell ---- */
+
+static void add_text(struct text *t, const char *text) {
+    if (text != NULL) text_add(t, "%s", text);
+}
+
+static void add_step(struct text *t, const struct benchmark_step *step) {
+    for (uint32_t number = 1; number <= step->count; number++) {
+        const char *rest = step->text;
+        for (const char *mark; (mark = strchr(rest, '$')) != NULL; rest = mark + 1)
+            text_add(t, "%.*s%u", (int)(mark - rest), rest, number);
+        add_text(t, rest);
+    }
+}
+
+static void add_cell(const struct node_impl *impl, size_t index, struct text *t) {
+    const struct benchmark_activity *activity = benchmark_activity(index);
+    const struct benchmark_condition *condition = benchmark_condition(index);
+    text_add(t, "cluster %u\nset links tcp\nset latency 3ms..4ms\n", benchmark_nodes(impl, index));
+    add_text(t, activity->settings);
+    add_text(t, condition->settings);
+
+    text_add(t, "\nsetup \"%s\"\n",
+             activity->needs != NULL ? activity->needs : "n1 as a leader that commits commands");
+    add_text(t, "elect n1\nrun 200ms\npropose n1 \"x=1\"\nexpect acknowledged \"x=1\" within 2s\n");
+    add_text(t, activity->probe);
+    add_text(t, condition->history);
+    add_text(t, activity->history);
+    add_text(t, "end setup\n\n");
+
+    if (condition->onset != NULL) text_add(t, "%srun 1s\n", condition->onset);
+    add_text(t, activity->absence);
+    add_text(t, condition->last);
+
+    text_add(t, "\n# %s\n", beginning);
+    for (size_t i = 0; i < sizeof activity->steps / sizeof activity->steps[0]; i++)
+        add_step(t, &activity->steps[i]);
+}
+
+/* ---- any benchmark ---- */
 
 /* Servers usually run with both extensions. Of the campaign's settings, only switches apply, because the times
  * and sizes of a benchmark define it. */
@@ -41,7 +86,8 @@ static void add_statements(const struct node_impl *impl, const char *statements,
  * spread any number of seeds evenly. */
 static void stretch_waits(struct scenario *s, uint64_t seed) {
     enum { WHOLE = 1000, GOLDEN = 618 };
-    for (struct statement *line = s->statements; line->form != FORM_SETUP_END; line++)
+    const struct statement *end = s->statements + benchmark_first_measured(s);
+    for (struct statement *line = s->statements; line < end; line++)
         if (line->form == FORM_RUN)
             line->time_us += line->time_us * (seed * GOLDEN % WHOLE) / WHOLE;
 }
@@ -55,18 +101,43 @@ static void add_checks(const struct campaign *c, bool is_checked, struct text *t
     if (is_checked) ignored_print(&c->ignored, "ignore ", "\n", t);
 }
 
+/* Adds the title to `t`, and returns the other lines, for which a cell uses the buffer. */
+static const char *begin_text(const struct node_impl *impl, size_t index, struct text *t,
+                              char buffer[TEXT_SIZE]) {
+    if (index >= BENCHMARK_CELL_COUNT) {
+        const char *title = benchmark_files[index - BENCHMARK_CELL_COUNT].text,
+                   *assumes = strchr(title, '\n') + 1;
+        text_add(t, "%.*s", (int)(assumes - title), title);
+        return strchr(assumes, '\n') + 1;
+    }
+    struct text lines = text_begin(buffer, TEXT_SIZE);
+    text_add(t, "title \"%s, %s\"\n", benchmark_activity(index)->title,
+             benchmark_condition(index)->title);
+    add_cell(impl, index, &lines);
+    assert(!lines.is_cut);
+    return buffer;
+}
+
 bool benchmark_scenario(const struct campaign *c, size_t index, uint64_t seed, bool is_checked,
                         struct scenario *out) {
-    enum { TEXT_SIZE = 16384 };
-    char text[TEXT_SIZE];
+    char text[TEXT_SIZE], buffer[TEXT_SIZE];
     struct scenario_errors errors;
     struct text t = text_begin(text, sizeof text);
-    const char *title = benchmark_texts[index].text, *assumes = strchr(title, '\n') + 1;
-    text_add(&t, "%.*sseed %" PRIu64 "\n", (int)(assumes - title), title, seed);
+    const char *statements = begin_text(c->impl, index, &t, buffer);
+    text_add(&t, "seed %" PRIu64 "\n", seed);
     add_checks(c, is_checked, &t);
     add_settings(c, &t);
-    add_statements(c->impl, strchr(assumes, '\n') + 1, &t);
+    add_statements(c->impl, statements, &t);
     if (t.is_cut || !scenario_parse(text, t.length, out, &errors)) return false;
     stretch_waits(out, seed);
     return true;
+}
+
+size_t benchmark_first_measured(const struct scenario *s) {
+    size_t index = 0;
+    while (strstr(scenario_text(s, s->statements[index].comment), beginning) == NULL) {
+        index++;
+        assert(index < s->statement_count);
+    }
+    return index;
 }

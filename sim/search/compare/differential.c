@@ -23,8 +23,7 @@ size_t differential_row(struct differential *d, const char *signature, enum outc
 void differential_free(struct differential *d) {
     for (size_t i = 0; i < d->count; i++) free(d->rows[i].again), free(d->rows[i].scenario);
     free(d->rows), free(d->base), free(d->build);
-    for (size_t i = 0; i < BENCHMARK_COUNT; i++)
-        free(d->benchmarks[i].needs), free(d->benchmarks[i].crash), free(d->benchmarks[i].again);
+    benchmark_pairs_free(&d->benchmarks);
 }
 
 const char *diff_status_name(enum diff_status status) {

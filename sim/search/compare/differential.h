@@ -71,7 +71,7 @@ struct differential {
         uint64_t failed, unexamined, undecided, old;
     } runs;
     struct recovery_times base_recovery;
-    struct benchmark_pair benchmarks[BENCHMARK_COUNT];
+    struct benchmark_pairs benchmarks;
 };
 
 /* Returns the place after the last row. C allows no arithmetic on the NULL of an empty comparison. */

@@ -56,7 +56,7 @@ void differential_put(struct json_writer *w, const struct differential *d) {
     json_put_uint(w, "both_passed", d->passed);
     json_put_uint(w, "same_end", d->same_end);
     recovery_times_put(w, &d->base_recovery);
-    benchmark_pairs_put(w, d->benchmarks);
+    benchmark_pairs_put(w, &d->benchmarks);
     json_begin_array(w, "signatures");
     for (size_t i = 0; i < d->count; i++)
         if (!differential_is_empty(&d->rows[i])) put_row(w, &d->rows[i]);
@@ -164,7 +164,7 @@ bool differential_add_json(struct differential *d, struct json_object *member) {
     for (size_t i = 0; i < json_length(rows); i++)
         if (!add_row(d, json_element(rows, i))) return false;
     return recovery_times_add_json(&d->base_recovery, json_member(member, "recovery")) &&
-           benchmark_pairs_add_json(d->benchmarks, json_member(member, "benchmarks")) &&
+           benchmark_pairs_add_json(&d->benchmarks, json_member(member, "benchmarks")) &&
            add_number(member, "runs", &d->base_runs) &&
            add_number(member, "affected", &d->affected) &&
            add_number(member, "both_passed", &d->passed) &&

@@ -72,6 +72,6 @@ void differential_add_notices(const struct differential *d, const struct campaig
             verdict_add(v, code, "undecided-finding", "this finding may be new or old: %s",
                         evidence);
     }
-    benchmark_pairs_add_notices(d->benchmarks, v);
+    benchmark_pairs_add_notices(&d->benchmarks, v);
     if (!is_stopped) check_passes(d, result, v);
 }

@@ -1,85 +1,186 @@
-/* service.c - compares the median runs, so that one unlucky seed causes no warning. */
+/* service.c - computes the limits of a cell, and runs the seeds that decide whether it exceeds them. */
 #include "service.h"
 
-#include <string.h>
+#include <math.h>
 
-static const char minority[] = "the loss of a minority slows the cluster down";
-static const char concurrency[] = "a healthy cluster leaves concurrent requests unanswered";
+/* ---- the reference ---- */
 
-static const struct comparison {
-    const char *benchmark, *reference;
+static bool counts(const struct benchmark_run *run) {
+    return !run->is_at_limit && !run->has_failed;
+}
+
+/* Returns the completed run with the median of that figure, or the worse of two middle runs. Elections and unserved requests are
+ * so few that the worst run is taken instead. Returns NULL if no run was completed. */
+static const struct benchmark_run *typical_run(const struct benchmark *b, enum figure figure) {
+    const struct benchmark_run *sorted[BENCHMARK_SEEDS_MAX];
+    uint32_t count = 0;
+    for (const struct benchmark_run *run = b->runs; run < b->runs + b->run_count; run++) {
+        if (!counts(run) || !run->has_recovered) continue;
+        uint32_t place = count++;
+        for (; place > 0 && sorted[place - 1]->figures[figure] > run->figures[figure]; place--)
+            sorted[place] = sorted[place - 1];
+        sorted[place] = run;
+    }
+    return count == 0 ? NULL : sorted[figure >= FIGURE_ELECTIONS ? count - 1 : count / 2];
+}
+
+static size_t reference_of(size_t cell) {
+    return cell == benchmark_healthy(cell) ? BENCHMARK_WRITES : benchmark_healthy(cell);
+}
+
+/* ---- the limits ---- */
+
+/* One run of a cell, and what its limit in one figure depends on. */
+struct comparison {
+    const struct benchmark *benchmarks;
+    const struct benchmark_timing *timing;
+    const struct benchmark_activity *activity;
+    const struct benchmark_condition *condition;
     enum figure figure;
-    const char *symptom;
-} comparisons[SERVICE_COMPARISON_COUNT] = {
-    {"recovered-writes", "serial-writes", FIGURE_TIME, minority},
-    {"recovered-reads", "serial-reads", FIGURE_TIME, minority},
-    {"failed-transfer", "recovered-writes", FIGURE_ELECTIONS,
-     "a failed leadership transfer interrupts the service"},
-    {"concurrent-writes", "serial-writes", FIGURE_UNANSWERED, concurrency},
-    {"concurrent-reads", "serial-reads", FIGURE_UNANSWERED, concurrency},
-    {"follower-writes", "serial-writes", FIGURE_UNANSWERED, concurrency},
-    {"follower-reads", "serial-reads", FIGURE_UNANSWERED, concurrency},
+    const struct benchmark_run *run, *reference;
 };
 
-static size_t index_of(const char *name) {
-    size_t index = 0;
-    while (strcmp(benchmark_texts[index].name, name) != 0) index++;
-    return index;
+/* A correct node may take twice as long, for example if it sends at each reply, and gets half as many. */
+static const double time_margin = 2.5;
+
+static double larger(double a, double b) { return a > b ? a : b; }
+
+/* This is twice the number of packets that the activity loses on average, if it sends no more than in a healthy cluster. The real
+ * losses would excuse a node that starts all over at each of them. */
+static double losses(const struct comparison *c) {
+    return 2.0 * (double)c->reference->figures[FIGURE_PACKETS] * c->condition->loss_percent / 100;
 }
 
-void service_want_seeds(struct benchmark benchmarks[BENCHMARK_COUNT], uint32_t seeds) {
-    for (const struct comparison *c = comparisons; c < comparisons + SERVICE_COMPARISON_COUNT; c++)
-        benchmarks[index_of(c->benchmark)].seeds_wanted =
-            benchmarks[index_of(c->reference)].seeds_wanted = seeds;
-}
-
-static double value_of(const struct benchmark_run *run, enum figure figure) {
-    const double value = (double)run->figures[figure];
-    return figure == FIGURE_TIME && run->requests > 0 ? value / run->requests : value;
-}
-
-/* A run that has not recovered is worse than any that has. */
-static bool is_better(const struct benchmark_run *a, const struct benchmark_run *b,
-                      enum figure figure) {
-    if (a->has_recovered != b->has_recovered) return a->has_recovered;
-    return value_of(a, figure) < value_of(b, figure);
-}
-
-/* Of two middle runs, this returns the better one. REQUIRES: the benchmark has a run. */
-static const struct benchmark_run *median_run(const struct benchmark *b, enum figure figure) {
-    const struct benchmark_run *median = NULL;
-    for (const struct benchmark_run *run = b->runs; run < b->runs + b->run_count; run++) {
-        uint32_t better = 0;
-        for (uint32_t i = 0; i < b->run_count; i++) better += is_better(&b->runs[i], run, figure);
-        if (2 * better < b->run_count && (median == NULL || is_better(median, run, figure)))
-            median = run;
-    }
-    return median;
+static double variation_us(const struct comparison *c) {
+    return (double)(c->activity->timeouts * c->timing->election_us_max);
 }
 
 /* A request waits for the faster of two followers, so it takes a little longer with one. A node that waits for its next
- * heartbeat instead loses half of that interval on average. */
-static bool exceeds(const struct poor_service *s, uint64_t heartbeat_us) {
-    if (s->figure != FIGURE_TIME) return s->value > s->reference_value;
-    return s->value > 2 * s->reference_value &&
-           4 * (s->value - s->reference_value) > (double)heartbeat_us;
+ * heartbeat instead loses half of that interval on average. Each lost packet may cost a timeout. */
+static double time_limit(const struct comparison *c) {
+    const double usual_us =
+        (double)c->reference->figures[FIGURE_TIME] * larger(1, c->condition->slowdown);
+    const double heartbeats = larger(2, c->reference->requests / 4.0);
+    return larger(time_margin * usual_us, usual_us + heartbeats * (double)c->timing->heartbeat_us) +
+           variation_us(c) + losses(c) * (double)c->timing->election_us_max;
 }
 
-bool service_is_poor(const struct benchmark benchmarks[BENCHMARK_COUNT], size_t comparison,
-                     uint64_t heartbeat_us, struct poor_service *out) {
-    const struct comparison *c = &comparisons[comparison];
-    const size_t benchmark = index_of(c->benchmark), reference = index_of(c->reference);
-    if (benchmarks[benchmark].run_count == 0 || benchmarks[reference].run_count == 0) return false;
-    const struct benchmark_run *run = median_run(&benchmarks[benchmark], c->figure),
-                               *reference_run = median_run(&benchmarks[reference], c->figure);
-    if (!reference_run->has_recovered || run->is_at_limit) return false;
-    *out = (struct poor_service){.symptom = c->symptom,
-                                 .benchmark = benchmark,
-                                 .reference = reference,
-                                 .figure = c->figure,
-                                 .value = value_of(run, c->figure),
-                                 .reference_value = value_of(reference_run, c->figure),
-                                 .seed = run->seed,
-                                 .has_recovered = run->has_recovered};
-    return exceeds(out, heartbeat_us) || (!run->has_recovered && c->figure != FIGURE_UNANSWERED);
+/* A leader may send again what a member has not acknowledged, which adds more bytes than packets. A longer run also has more
+ * heartbeats, and a cluster of five has twice as many as the idle one of three. */
+static double traffic_limit(const struct comparison *c) {
+    enum { PACKETS_FACTOR = 4, BYTES_FACTOR = 10 };
+    const struct benchmark_run *idle = typical_run(&c->benchmarks[BENCHMARK_IDLE], c->figure);
+    if (idle == NULL) return INFINITY;
+    const double longer_us = larger((double)c->run->elapsed_us - (double)c->reference->elapsed_us,
+                                    (double)c->timing->election_us_max);
+    const double heartbeats = (double)idle->figures[c->figure] * longer_us /
+                              (double)idle->elapsed_us * (c->activity->has_spare_voters ? 2 : 1);
+    return ((double)c->reference->figures[c->figure] + heartbeats) *
+           (c->figure == FIGURE_PACKETS ? PACKETS_FACTOR : BYTES_FACTOR);
+}
+
+static bool is_overloaded(const struct comparison *c) {
+    return c->activity->may_overload && (c->condition->slowdown > 0 || losses(c) > 0);
+}
+
+static double excused_requests(const struct comparison *c) {
+    if (is_overloaded(c)) return INFINITY;
+    return c->activity->is_forwarded && losses(c) > 0 ? (uint32_t)losses(c) + 1 : 0;
+}
+
+static double limit_under_condition(const struct comparison *c) {
+    const double usual = (double)c->reference->figures[c->figure];
+    switch (c->figure) {
+    case FIGURE_ELECTIONS:
+        return is_overloaded(c) ? INFINITY : larger(usual, 100 * c->activity->elections);
+    case FIGURE_UNSERVED: return usual + 100 * excused_requests(c);
+    case FIGURE_TIME: return time_limit(c);
+    case FIGURE_PACKETS:
+    case FIGURE_BYTES: return traffic_limit(c);
+    default: return INFINITY;
+    }
+}
+
+/* A healthy cluster may refuse requests that arrive at once, and may batch them by its own timer. But it answers each, keeps its
+ * leader, and needs no longer for a round trip than a write does. Only the last of these has a reference. */
+static double limit_when_healthy(const struct comparison *c) {
+    const struct benchmark_activity *activity = c->activity;
+    if (c->figure == FIGURE_ELECTIONS) return 100 * activity->elections;
+    if (c->figure == FIGURE_UNANSWERED) return c->run->figures[FIGURE_UNSERVED] > 0 ? 0 : INFINITY;
+    if (c->figure != FIGURE_TIME || activity->round_trips == 0) return INFINITY;
+    const double write_us = (double)c->reference->figures[FIGURE_TIME] / c->reference->requests;
+    return time_margin * activity->round_trips * write_us + variation_us(c);
+}
+
+/* ---- one cell ---- */
+
+/* An election explains unserved requests, those explain a long time, and that explains traffic. */
+static const enum figure causes_first[] = {FIGURE_ELECTIONS, FIGURE_UNANSWERED, FIGURE_UNSERVED,
+                                           FIGURE_TIME,      FIGURE_PACKETS,    FIGURE_BYTES};
+
+bool service_judge(const struct benchmark benchmarks[BENCHMARK_COUNT], size_t cell,
+                   const struct benchmark_timing *timing, double share, struct poor_service *out) {
+    const struct benchmark *b = &benchmarks[cell];
+    const bool is_healthy = cell == benchmark_healthy(cell);
+    struct comparison c = {.benchmarks = benchmarks,
+                           .timing = timing,
+                           .activity = benchmark_activity(cell),
+                           .condition = benchmark_condition(cell)};
+    for (size_t i = 0; i < sizeof causes_first / sizeof causes_first[0]; i++) {
+        c.figure = causes_first[i];
+        c.reference = typical_run(&benchmarks[reference_of(cell)], c.figure);
+        if (c.reference == NULL) return false;
+        uint32_t exceeding = 0;
+        for (c.run = b->runs; c.run < b->runs + b->run_count; c.run++) {
+            const double limit = is_healthy ? limit_when_healthy(&c) : limit_under_condition(&c);
+            if (!counts(c.run) || (double)c.run->figures[c.figure] <= limit || exceeding++ > 0)
+                continue;
+            const bool has_reference = !is_healthy || c.figure == FIGURE_TIME;
+            *out = (struct poor_service){cell,     reference_of(cell),
+                                         c.run,    has_reference ? c.reference : NULL,
+                                         c.figure, limit};
+        }
+        if (exceeding > share * b->seeds) return true;
+    }
+    return false;
+}
+
+/* ---- all cells ---- */
+
+bool service_run_cells(const struct campaign *c, struct benchmark benchmarks[BENCHMARK_COUNT]) {
+    const uint32_t seeds = benchmark_is_costly(c->impl) ? 1 : 2;
+    for (size_t i = 0; i < BENCHMARK_CELL_COUNT; i += BENCHMARK_CONDITION_COUNT)
+        benchmarks[i].seeds_wanted = seeds;
+    if (!benchmarks_run(c, benchmarks)) return false;
+    for (size_t i = 0; i < BENCHMARK_CELL_COUNT; i++)
+        if (benchmark_is_selected(c->impl, i) &&
+            typical_run(&benchmarks[benchmark_healthy(i)], FIGURE_TIME) != NULL)
+            benchmarks[i].seeds_wanted = seeds;
+    return benchmarks_run(c, benchmarks);
+}
+
+static bool is_explained(const struct service_result *found, size_t cell) {
+    for (const struct poor_service *s = found->poor; s < found->poor + found->count; s++) {
+        const bool is_related =
+            benchmark_condition(s->benchmark)->symptom == benchmark_condition(cell)->symptom;
+        if (benchmark_healthy(s->benchmark) == benchmark_healthy(cell) ||
+            (is_related && cell != benchmark_healthy(cell)))
+            return true;
+    }
+    return false;
+}
+
+bool service_find_poor(const struct campaign *c, struct benchmark benchmarks[BENCHMARK_COUNT],
+                       struct service_result *out) {
+    const struct benchmark_timing timing = benchmark_timing(c->impl);
+    const uint32_t seeds = benchmark_is_costly(c->impl) ? 5 : 9;
+    out->count = 0;
+    for (size_t i = 0; i < BENCHMARK_CELL_COUNT; i++) {
+        struct poor_service poor;
+        if (is_explained(out, i) || !service_judge(benchmarks, i, &timing, 0, &poor)) continue;
+        benchmarks[i].seeds_wanted = benchmarks[reference_of(i)].seeds_wanted = seeds;
+        if (!benchmarks_run(c, benchmarks)) return false;
+        if (service_judge(benchmarks, i, &timing, 0.5, &poor)) out->poor[out->count++] = poor;
+    }
+    return true;
 }

@@ -14,6 +14,7 @@
 #include "search/campaign/job.h"
 #include "search/compare/base_replay.h"
 #include "search/compare/base_search.h"
+#include "search/compare/benchmark_notices.h"
 #include "search/triage/benchmark_file.h"
 #include "search/triage/repro_command.h"
 
@@ -321,7 +322,7 @@ static bool wants_benchmarks(const struct comparer *c) {
 static void run_benchmarks(struct comparer *c) {
     struct run_findings *s = c->findings;
     struct paired_campaign *paired = c->paired;
-    struct benchmark_pair *pairs = paired->differential.benchmarks;
+    struct benchmark_pairs *pairs = &paired->differential.benchmarks;
     if (!s->options->is_quiet && progress_line_is_due(&s->line))
         progress_line_show(&s->line, "running the recovery benchmarks");
     const char **old = differential_base_signatures(&paired->differential);
@@ -329,9 +330,13 @@ static void run_benchmarks(struct comparer *c) {
                              old, pairs))
         fail(c, "run the recovery benchmarks");
     free((void *)old);
-    for (size_t i = 0; i < BENCHMARK_COUNT; i++)
-        if (pairs[i].is_worse || pairs[i].crash != NULL)
-            pairs[i].again = benchmark_save(s->options, i, pairs[i].seed, pairs[i].is_checked);
+    for (size_t i = 0; i < pairs->count; i++) {
+        struct benchmark_pair *p = &pairs->items[i];
+        if (p->is_worse || p->crash != NULL)
+            p->again = benchmark_save(s->options, &(struct benchmark_choice){p->index, p->seed}, 1,
+                                      p->is_checked);
+    }
+    if (pairs->count > 0) benchmark_add_selection(paired->campaign->impl, s->verdict);
 }
 
 /* ---- batches ---- */

@@ -83,15 +83,15 @@ static bool add_test(void *context, struct node_test *test) {
 static bool add_benchmark_failure(struct node_check *c, size_t index,
                                   const struct benchmark_failure *failure) {
     const struct common_options *o = c->options;
-    const char *name = benchmark_texts[index].name;
+    const struct benchmark_name name = benchmark_name(index);
     char stem[NAME_MAX], origin[96];
     struct scenario scenario;
     struct stored_finding run = {
         .scenario = &scenario, .impl = o->campaign.impl, .known = o->campaign.known};
     if (!benchmark_scenario(&o->campaign, index, failure->seed, failure->is_checked, &scenario))
         return false;
-    snprintf(stem, sizeof stem, "check-%s", name);
-    snprintf(origin, sizeof origin, "the benchmark %s, seed %" PRIu64, name, failure->seed);
+    snprintf(stem, sizeof stem, "check-%s", name.text);
+    snprintf(origin, sizeof origin, "the benchmark %s, seed %" PRIu64, name.text, failure->seed);
     const bool is_done = stored_finding_replay(&run, o);
     if (is_done && !run.has_failed && !known_has_signature(run.known, failure->signature))
         verdict_add(&c->verdict, EXIT_NONDETERMINISTIC, "unrepeated",
@@ -120,31 +120,34 @@ static bool add_benchmark_failures(struct node_check *c) {
     return is_done;
 }
 
-static void add_poor_service(struct node_check *c) {
-    const uint64_t heartbeat_us = benchmark_timing(c->node.impl).heartbeat_us;
-    for (size_t i = 0; i < SERVICE_COMPARISON_COUNT; i++) {
-        struct poor_service service;
-        if (!service_is_poor(c->benchmarks, i, heartbeat_us, &service)) continue;
-        char *again = benchmark_save(c->options, service.benchmark, service.seed, false);
-        benchmark_add_poor_service(&service, again, &c->verdict);
-        free(again);
-    }
+static void add_poor_service(struct node_check *c, const struct poor_service *s) {
+    const bool has_reference = s->reference_run != NULL;
+    const struct benchmark_choice runs[] = {
+        {s->benchmark, s->run->seed}, {s->reference, has_reference ? s->reference_run->seed : 0}};
+    char *again = benchmark_save(c->options, runs, 1 + has_reference, false);
+    benchmark_add_poor_service(s, again, &c->verdict);
+    free(again);
 }
 
 /* A failed test often explains poor service, and a node that fails most tests would only run into the limits of the
  * benchmarks. Returns false after Ctrl-C, or with os_error set. */
 static bool run_benchmarks(struct node_check *c) {
-    enum { SEEDS = 4 }; /* With all benchmarks, they take about as long as the tests. */
     const struct common_options *o = c->options;
     const struct verdict_counts *n = &c->verdict.counts;
     const bool compares = n->failed == 0 && n->passed > 0;
+    struct service_result service = {0};
     c->has_benchmarks = o->is_verbose && o->format == OUTPUT_TEXT && n->failed < n->passed;
-    if (compares) service_want_seeds(c->benchmarks, SEEDS);
-    for (size_t i = 0; i < BENCHMARK_COUNT && c->has_benchmarks; i++)
-        c->benchmarks[i].seeds_wanted = SEEDS;
+    if (!compares && !c->has_benchmarks) return true;
+    for (size_t i = BENCHMARK_CELL_COUNT; i < BENCHMARK_COUNT && c->has_benchmarks; i++)
+        c->benchmarks[i].seeds_wanted = 1;
     progress_line_clear(&c->progress);
-    if (!benchmarks_run(&o->campaign, c->benchmarks) || !add_benchmark_failures(c)) return false;
-    if (compares && n->failed == 0) add_poor_service(c);
+    if (!service_run_cells(&o->campaign, c->benchmarks) ||
+        (compares && !service_find_poor(&o->campaign, c->benchmarks, &service)) ||
+        !add_benchmark_failures(c))
+        return false;
+    for (size_t i = 0; i < service.count && n->failed == 0; i++)
+        add_poor_service(c, &service.poor[i]);
+    benchmark_add_selection(c->node.impl, &c->verdict);
     return true;
 }
 

@@ -9,22 +9,34 @@
 #include "run/scenario/scenario_print.h"
 #include "search/compare/benchmark_scenario.h"
 
-char *benchmark_save(const struct common_options *o, size_t index, uint64_t seed, bool is_checked) {
-    char path[PATH_MAX], command[OUTPUT_COMMAND_MAX];
+/* Adds the path of the file to the command. */
+static bool save_run(const struct common_options *o, struct benchmark_choice run, bool is_checked,
+                     struct text *command) {
+    char path[PATH_MAX];
     struct scenario scenario;
     struct store_error error;
-    if (!benchmark_scenario(&o->campaign, index, seed, is_checked, &scenario)) return NULL;
+    if (!benchmark_scenario(&o->campaign, run.index, run.seed, is_checked, &scenario)) return false;
     char *text = exit_if_null(scenario_to_text(&scenario));
-    snprintf(path, sizeof path, "%s/%s-%s", o->out_dir, benchmark_texts[index].name,
+    snprintf(path, sizeof path, "%s/%s-%s", o->out_dir, benchmark_name(run.index).text,
              is_checked ? "failure" : "slow-recovery");
     const bool is_saved = store_scenario(path, text, &error);
     free(text);
     scenario_free(&scenario);
+    text_add(command, " ");
+    text_add_quoted(command, path);
+    return is_saved;
+}
+
+char *benchmark_save(const struct common_options *o, const struct benchmark_choice *runs,
+                     size_t count, bool is_checked) {
+    char command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
     text_add_quoted(&t, o->program);
-    text_add(&t, " replay ");
-    text_add_quoted(&t, path);
+    text_add(&t, " replay");
+    for (size_t i = 0; i < count; i++)
+        if (!save_run(o, runs[i], is_checked, &t)) return NULL;
     repro_add_node(o->campaign.impl, &t);
-    text_add(&t, "%s --trace", is_checked ? " --expect pass" : "");
-    return is_saved && !t.is_cut ? exit_if_null(strdup(command)) : NULL;
+    /* Only a single scenario can be traced. */
+    text_add(&t, "%s %s", is_checked ? " --expect pass" : "", count == 1 ? "--trace" : "-v");
+    return t.is_cut ? NULL : exit_if_null(strdup(command));
 }

@@ -133,7 +133,7 @@ def test_a_failed_job_runs_the_benchmarks(sim):
     sim.build("unsaved_vote", "new.so", "-UIS_LAZY -DIS_LAZY=1 -USAVES -DSAVES=n->sim.config.node_count!=4")
     text = sim.run(f"run --node ./new.so --base ./template.so {SHORT} --nodes 4 --seeds 1..300 --check all,promise-durable", 1).text
     assert "128 seeds; signatures: 1 new" in text
-    assert "warning: the recovery benchmark serial-writes takes" in text
+    assert "warning: the recovery benchmark " in text
 
 
 def test_a_crash_in_many_benchmarks_is_one_error(sim):

@@ -20,47 +20,47 @@ SLOWER = job("slow_repair", "template")
 
 
 @pytest.mark.parametrize("node, base, name, figure", [
-    ("keeps_backing_off", "backs_off", "long-absence", "time_us"),
-    ("repeats_appends", "pipelines", "many-entries", "packets"),
-    ("slow_repair", "template", "conflicting-tail", "time_us"),
-    ("one_step_back", "template", "lagging-after-failover", "time_us"),
+    ("keeps_backing_off", "backs_off", "catch-up", "time_us"),
+    ("repeats_appends", "pipelines", "catch-up-slow-links", "packets"),
+    ("slow_repair", "template", "repair", "time_us"),
+    ("one_step_back", "template", "catch-up-failover", "time_us"),
     ("slow_leader", "template", "rolling-restart", "time_us"),
-    ("never_compacts", "template", "lossy-writes", "disk_bytes"),
+    ("never_compacts", "template", "stream", "disk_bytes"),
     ("forgets_count", "template", "frequent-restarts", "disk_bytes"),
     ("early_transfer", "core", "lagging-transfer", "time_us"),
-    ("template", "sends_first", "slow-disk-writes", "time_us"),
+    ("template", "sends_first", "writes-slow-disks", "time_us"),
     ("core", "trusts_new_voters", "new-voters", "elections_per_100_runs"),
-    ("resends_in_flight", "pipelines", "steady-load", "packets")])
+    ("resends_in_flight", "pipelines", "stream-slow-links", "packets")])
 def test_a_worse_build_is_noticed(sim, node, base, name, figure):
     assert benchmarks(sim.json(job(node, base)))[name]["worse"] == figure
 
 
 @pytest.mark.full
 @pytest.mark.parametrize("node, names", [
-    ("waits_for_heartbeat", {"serial-writes", "serial-reads", "recovered-writes", "recovered-reads"}),
-    ("remembers_failures", {"recovered-writes", "recovered-reads"})])
+    ("waits_for_heartbeat", {"writes", "reads", "writes-recovered", "reads-recovered"}),
+    ("remembers_failures", {"writes-recovered", "reads-recovered"})])
 def test_slower_requests_are_noticed(sim, node, names):
     assert {name for name, figures in benchmarks(sim.json(job(node, "late_apply"))).items()
-            if name.startswith(("serial-", "recovered-")) and figures["worse"] == "time_us"} == names
+            if re.fullmatch("(writes|reads)(-recovered)?", name) and figures["worse"] == "time_us"} == names
 
 
 @pytest.mark.full
 def test_slower_requests_at_a_follower_are_noticed(sim: Simulator) -> None:
     figures = benchmarks(sim.json(job("silent_commits", "follower_requests")))
-    assert [figures[name]["worse"] for name in ("follower-writes", "follower-reads", "serial-writes")] == ["time_us", "time_us", None]
+    assert [figures[name]["worse"] for name in ("follower-writes", "follower-reads", "writes")] == ["time_us", "time_us", None]
 
 
 def test_unanswered_requests_are_counted(sim: Simulator) -> None:
     figures = benchmarks(sim.json(job("never_gives_up", "follower_requests")))
-    for name in ("lossy-follower-writes", "lossy-follower-reads", "deposed-leader"):
+    for name in ("follower-writes-lossy-links", "follower-reads-lossy-links", "deposed-leader"):
         assert figures[name]["worse"] == "unanswered_per_100_runs"
         assert (figures[name]["base"]["unanswered_per_100_runs"], figures[name]["node"]["unrecovered"]) == (0, 0)
-    assert "deposed-leader leaves 2.0 unanswered requests, against 0.0" in sim.run(job("never_gives_up", "follower_requests")).out
+    assert re.search(r"leaves \d+\.\d unanswered requests, against 0\.0", sim.run(job("never_gives_up", "follower_requests")).out)
 
 
 def test_the_warning_has_both_figures_and_a_command(sim):
-    warning = re.search(r"(?m)^warning: the recovery benchmark conflicting-tail takes (\d+) ms of virtual time, "
-                        r"against (\d+) in the base; replay the worst run: (.*)$", sim.run(SLOWER).out)
+    warning = re.search(r"(?m)^warning: the recovery benchmark repair[a-z-]* takes (\d+) ms of virtual time, "
+                        r"against (\d+) in the base; -v lists \d+ more benchmarks in which this figure is worse; replay the worst run: (.*)$", sim.run(SLOWER).out)
     assert warning and int(warning[1]) > 2 * int(warning[2])
     assert sim.shell(warning[3]).out.count("append-reply refused") >= 20
 
@@ -70,8 +70,8 @@ def test_the_warning_has_both_figures_and_a_command(sim):
 def test_less_than_a_doubling_is_noticed(sim, level):
     sim.build("late_elections", "old.so", "-UTIMEOUTS -DTIMEOUTS=1")
     out = sim.run(f"{job('late_elections', 'old')} --level {level}").out
-    assert "warning: the recovery benchmark failover takes" in out
-    assert re.search(r" worse.*; largest ratio 1\.[3-9]\d \(time of failover\)", out)
+    assert "warning: the recovery benchmark election" in out
+    assert re.search(r" worse.*; largest ratio 1\.[3-9]\d \(time of election[a-z-]*\)", out)
 
 
 def test_the_warning_can_be_an_error(sim):
@@ -90,7 +90,7 @@ def test_a_benchmark_that_neither_build_finishes_is_skipped(sim):
 
 
 def test_a_benchmark_waits_for_the_setup_phase(sim):
-    assert "1 passed" in sim.shell(benchmarks(sim.json(job("slow_repair_after_setup", "template")))["conflicting-tail"]["again"]).out
+    assert "1 passed" in sim.shell(benchmarks(sim.json(job("slow_repair_after_setup", "template")))["repair"]["again"]).out
 
 
 @pytest.mark.parametrize("node, signature, options", [
@@ -98,7 +98,7 @@ def test_a_benchmark_waits_for_the_setup_phase(sim):
 def test_a_crash_of_only_the_node_is_a_finding(sim, node, signature, options):
     sim.run(f"{job(node, 'template')} {options} --format json >job.json", 1)
     text = sim.run("merge job.json", 1).text
-    assert "0 worse, 1 failed" in text
+    assert f"0 worse, {1 if signature == 'hung' else 11} failed" in text  # A hang ends all cells of its activity.
     error = re.search(rf"new finding: the recovery benchmark snapshot fails with {signature}.*; reproduce: (.*)", text)
     assert error
     if signature != "hung":  # A replay waits half a minute for a hang.
@@ -115,7 +115,7 @@ def test_shards_divide_the_benchmarks(sim):
     for shard in (1, 2, 3):
         sim.run(f"{SLOWER} --shard {shard}/3 -j 2 --format json >{shard}.json")
     assert benchmarks(sim.json("merge ?.json")) == benchmarks(sim.json(f"{SLOWER} -j 1"))
-    assert "the recovery benchmark conflicting-tail takes" in sim.run("merge ?.json").text
+    assert "the recovery benchmark repair" in sim.run("merge ?.json").text
     Path("2.json").write_text(Path("2.json").read_text().replace('"worse":null', '"worse":"x"'))
     assert "malformed" in sim.run("merge ?.json", 2).err
 
@@ -125,7 +125,7 @@ def test_shards_divide_the_benchmarks(sim):
     ("template", "slow_repair"), ("shorter", "usual"), ("longer", "usual"), ("patient", "usual"),
     ("usual", "shorter"), ("usual", "longer"), ("usual", "patient")])
 def test_a_faster_build_or_other_timeouts_get_no_warning(sim, node, base):
-    assert "recovery benchmarks: 16 compared, 0 worse, 10 skipped; largest ratio " in sim.run(job(node, base)).out
+    assert "recovery benchmarks: 80 compared, 0 worse, 57 skipped; largest ratio " in sim.run(job(node, base)).out
 
 
 def test_the_cost_follows_that_of_the_campaign(sim):
@@ -135,9 +135,9 @@ def test_the_cost_follows_that_of_the_campaign(sim):
 
 def test_skipped_benchmarks_are_reported(sim):
     out = sim.run(f"{job('template', 'template')} --level 0 -v").out
-    assert "11 compared, 0 worse, 15 skipped" in out
-    assert re.search(r"failover +needs level 1", out)
+    assert "68 compared, 0 worse, 69 skipped" in out
+    assert re.search(r"election +needs level 1", out)
 
 
 def test_check_node_prints_the_figures_of_one_build(sim):
-    assert len(re.findall(r"(?m)^  [a-z-]+(?: +\d+){7}(?: +\d+\.\d){2}$", sim.run("check-node ./template.so -v").out)) == 16
+    assert len(re.findall(r"(?m)^  [a-z-]+(?: +\d+){7}(?: +\d+\.\d){3}$", sim.run("check-node ./template.so -v").out)) == 80

@@ -1,44 +1,69 @@
-"""check-node compares the benchmarks of one build with each other, and warns of poor service."""
+"""check-node compares each activity under each condition with the same activity in a healthy cluster, and warns of poor service."""
 
 import re
 
 import pytest
 
 
-def warnings(sim, node):
-    return [record["text"] for record in sim.json(f"check-node ./{node}.so").records("warning")]
+def warnings(sim, node, options=""):
+    return [record["text"] for record in sim.json(f"check-node ./{node}.so {options}").records("warning")]
 
 
 def test_slow_commits_without_a_minority_get_both_figures_and_a_command(sim):
     warning, = warnings(sim, "waits_for_all")
-    found = re.fullmatch(r"the loss of a minority slows the cluster down: the benchmark recovered-writes takes ([\d.]+) ms of virtual time "
-                         r"per request, against ([\d.]+) in serial-writes; replay it: (.*)", warning)
-    assert found and float(found[1]) == pytest.approx(50, abs=5) and float(found[2]) == pytest.approx(9, abs=2)
-    assert "stop n2" in sim.shell(found[3]).out
+    found = re.fullmatch(r"a faulty minority impairs the service: the benchmark writes-crashed takes (\d+) ms of virtual time, "
+                         r"against (\d+) ms in writes; the limit is (\d+) ms; replay both: (.*)", warning)
+    assert found
+    slow, usual, limit = map(int, found.groups()[:3])
+    assert slow == pytest.approx(25 * 50, abs=100) and usual == pytest.approx(25 * 9, abs=40) and 2 * usual <= limit < slow
+    crashed, healthy = map(float, re.findall(r"([\d.]+) s of virtual time", sim.shell(found[4]).out))
+    assert crashed - healthy > (slow - usual) / 1000
 
 
-def test_an_election_after_a_failed_transfer_is_noticed(sim):
-    warning, = warnings(sim, "silent_transfer")
-    assert "interrupts the service: the benchmark failed-transfer has 1 election, against 0 in recovered-writes" in warning
+@pytest.mark.parametrize("node, words", [
+    ("waits_for_silent", r"writes-silent takes \d+ ms"),
+    ("remembers_failures", r"writes-recovered takes \d+ ms"),
+    ("silent_transfer", r"writes-failed-transfer has 1 election, against 0 in writes"),
+    ("endless_transfer", r"writes-failed-transfer has 28 unserved requests, against 0 in writes"),
+    ("retries_at_once", r"-crashed takes \d+ packets"),
+    ("repeats_backlog", r"-crashed takes \d+ bytes of packets"),
+    ("one_step_back", r"a failover has a lasting cost: the benchmark catch-up-failover takes \d+ ms"),
+    ("restarts_snapshot", r"a lost packet costs more than a timeout: the benchmark snapshot-lossy-links does not reach its end"),
+    ("slow_repair", r"a healthy cluster serves badly: the benchmark repair takes \d+ ms .* for the 28 requests in writes"),
+    ("reads_wait", r"a healthy cluster serves badly: the benchmark reads takes \d+ ms")])
+def test_poor_service_is_noticed(sim, node, words):
+    assert re.search(words, warnings(sim, node)[0])
 
 
-def test_a_transfer_that_never_ends_is_noticed(sim):
-    warning, = warnings(sim, "endless_transfer")
-    assert "the benchmark failed-transfer does not reach its end, while recovered-writes does" in warning
-    sim.shell(warning.partition("replay it: ")[2], 1)
+@pytest.mark.parametrize("level", [0, 1])
+@pytest.mark.parametrize("node, benchmark", [("waits_for_silent", "writes-silent"), ("restarts_snapshot", "snapshot-lossy-links")])
+def test_a_lower_level_shows_it_too(sim, node, benchmark, level):
+    warning, = warnings(sim, node, f"--level {level}")
+    assert f"the benchmark {benchmark} " in warning
+
+
+def test_the_command_of_a_run_without_an_end_fails(sim):
+    warning, = warnings(sim, "restarts_snapshot")
+    assert "1 passed, 1 failed" in sim.shell(warning.partition("replay both: ")[2], 1).out
 
 
 def test_forgotten_requests_are_counted(sim):
-    assert [re.search(r"benchmark (.*);", text)[1] for text in warnings(sim, "one_request")] == [
-        "follower-writes has 3 unanswered requests, against 0 in serial-writes",
-        "follower-reads has 3 unanswered requests, against 0 in serial-reads"]
+    assert [re.search(r"benchmark (.*); replay it", text)[1] for text in warnings(sim, "one_request")] == [
+        "follower-writes has 3 unanswered requests", "follower-reads has 3 unanswered requests"]
 
 
-@pytest.mark.parametrize("node", ["template", "core", "follower_requests", "waits_for_heartbeat"])
-def test_a_node_that_is_equally_fast_or_slow_gets_no_warning(sim, node):
+@pytest.mark.parametrize("node", ["template", "core", "follower_requests", "waits_for_heartbeat", "resumes_snapshot", "pipelines"])
+def test_a_node_that_pays_only_what_it_must_gets_no_warning(sim, node):
     assert warnings(sim, node) == []
+
+
+def test_every_cell_can_be_set_up(sim):
+    """The core forwards no command. A cell that it skips for another reason would test nothing."""
+    out = sim.run("check-node ./core.so -v").out
+    assert re.findall(r"(?m)^  ([a-z-]+) +needs ", out.partition("recovery benchmark")[2]) == ["follower-writes"]
+    assert "left out" not in out
 
 
 def test_the_warning_can_be_an_error(sim):
     result = sim.run("check-node ./waits_for_all.so --warnings-as-errors", 3)
-    assert "the loss of a minority" in result.err and "0 failed" in result.out and "1 error" in result.out
+    assert "a faulty minority" in result.err and "0 failed" in result.out and "1 error" in result.out

@@ -1,3 +1,5 @@
+import re
+
 import pytest
 
 NODE = "--node ./kv_store.so"
@@ -130,9 +132,10 @@ def test_two_builds_of_a_store_are_mixed(sim):
     sim.run(f"run {NODE} --upgrade {sim.build('kv_store', 'new.so')} --seeds 1..20")
 
 
-@pytest.mark.parametrize("benchmark", ["serial-writes", "serial-reads", "long-absence", "many-entries"])
-def test_a_store_runs_the_benchmarks(sim, benchmark):
-    assert "1 passed" in sim.run(f'replay "$ROOT/scenarios/recovery/{benchmark}.scn" {NODE}').text
+def test_a_store_runs_the_benchmarks(sim):
+    out = sim.run("check-node ./kv_store.so -v").out
+    for benchmark in ("writes", "reads-silent", "catch-up", "catch-up-lossy-links"):
+        assert re.search(rf"(?m)^  {benchmark} +[\d. ]+$", out)
 
 
 @pytest.mark.parametrize("fault, status", [("isolate n1", 0), ("cut n1 -> n2", 1)])

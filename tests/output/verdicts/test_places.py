@@ -61,7 +61,7 @@ PLACES = [
     Place("", f"{FUZZ} --node ./of_seven.so --known known.txt", PANIC, setup=f"{FUZZER}; {SEVEN_IS_KNOWN}"),
 
     Place("node_check.c:node_check_conformance", "check-node ./always.so", PANIC),
-    Place("node_check.c:run_benchmarks", "check-node ./dies_of_streak.so", "check-serial-writes.scn"),
+    Place("node_check.c:run_benchmarks", "check-node ./dies_of_streak.so", "check-writes.scn"),
     Place("node_check.c:add_benchmark_failure", "check-node ./commits_alone.so", "commit-quorum"),
     Place("idle_test.c:play", "check-node ./dies_when_idle.so", "in the test of an idle cluster"),
     Place("node_check.c:play_bugs", "check-node hosted:P01 --known-bugs", "an earlier failure intervened"),
@@ -82,7 +82,7 @@ WITHOUT_A_PASS = [
 
 # These run a node for a caller, which is a place in turn.
 MECHANISMS = {
-    "sim/search/campaign", "benchmark.c", "benchmark_pair.c", "paired_campaign.c", "activity.c", "node_suite.c", "flag_trial.c",
+    "sim/search/campaign", "benchmark.c", "benchmark_pair.c", "service.c", "paired_campaign.c", "activity.c", "node_suite.c", "flag_trial.c",
     "machine_suite.c", "sim/search/explore", "sim/search/fuzzing", "sim/search/bench", "stored_finding.c:play",
     "fuzz_finding.c", "node_dump.c:node_dump_run", "run_file.c:run_file_export",
     "shrink_progress.c:shrink_and_save",
@@ -102,6 +102,7 @@ RUNNERS = """
     simulator_new supervisor_simulator_new run_execute run_resume scenario_play scenario_play_begin supervisor_start worker_pool_run
     confine_call job_run job_run_shared job_run_in_child campaign_run paired_campaign_run scenario_batch_run activity_of_job
     activity_of_series node_tests_run
+    service_run_cells service_find_poor
     benchmarks_run benchmark_pairs_run proposal_find machine_test_run explore_run initial_state_reach fuzzer_start near_export detect_run
     step_measure stored_finding_replay fuzz_finding_replay node_dump_run run_file_export shrink_driver_run shrink_and_save
 """.split()

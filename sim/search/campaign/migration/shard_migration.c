@@ -142,7 +142,7 @@ static void migrate_comparison(struct json_object *base) {
                                          "searches", "search_hits",    NULL};
     static const char *const of_defaults[] = {"hidden", "hidden_in_node", NULL};
     static const char *const figures[] = {"disk_bytes_max", "elections_per_100_runs",
-                                          "unanswered_per_100_runs", NULL};
+                                          "unanswered_per_100_runs", "unserved_per_100_runs", NULL};
     put_zeros(base, of_base);
     struct json_object *rows = json_member(base, "signatures");
     for (size_t i = 0; i < json_length(rows); i++) {
