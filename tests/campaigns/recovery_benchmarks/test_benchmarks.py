@@ -27,7 +27,7 @@ SLOWER = job("slow_repair", "template")
     ("slow_leader", "template", "rolling-restart", "time_us"),
     ("never_compacts", "template", "stream", "disk_bytes"),
     ("forgets_count", "template", "frequent-restarts", "disk_bytes"),
-    ("early_transfer", "core", "lagging-transfer", "time_us"),
+    ("early_transfer", "core", "lagging-transfer", "unserved_per_100_runs"),
     ("template", "sends_first", "writes-slow-disks", "time_us"),
     ("core", "trusts_new_voters", "new-voters", "elections_per_100_runs"),
     ("resends_in_flight", "pipelines", "stream-slow-links", "packets")])
