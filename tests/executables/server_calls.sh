@@ -26,4 +26,5 @@ program server -DAS_SERVER "$nodes/file_cases.c"
 describe ./server
 check_files native test.server
 check_system_calls native test.server
+compare_with_file test.server failed_disk_syncs
 finish

@@ -9,6 +9,7 @@ ${CC:-cc} -w -DAS_PROGRAM "$nodes/file_cases.c" -o program
 library "$nodes/file_cases.c" node.so -O0
 check_files program ./node.so
 check_system_calls program ./node.so
+compare_with_file ./node.so failed_disk_syncs
 
 library "$nodes/mapped_store.c" store.so
 for undone in 0 1 2 3; do

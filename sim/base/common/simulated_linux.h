@@ -12,6 +12,10 @@ struct linux_settings {
     bool is_stopped; /* The node is paused, and only its kernel gets this event. */
 };
 
+/* With this flag of open(), the kernel opens a file only to write it back, as for sync(). The program does not learn of
+ * an error of such a sync, so the files that it opens later report that error too, until one of them has. */
+enum { OPEN_FOR_WRITE_BACK = 1 << 30 };
+
 /* In a change, a field that is 0 keeps its value. */
 struct file_attributes {
     uint32_t mode; /* With the type. 0: it has never been set. */

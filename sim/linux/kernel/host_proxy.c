@@ -1,6 +1,7 @@
 /* host_proxy.c - forwards the calls of host.h. */
 #include "host_proxy.h"
 
+#include <errno.h>
 #include <stdlib.h>
 
 #include "linux/kernel/sockets/socket_network.h"
@@ -126,7 +127,12 @@ static void add_pending(struct pending_sync *sync) {
     pending_end = &sync->next;
 }
 
+static uint32_t failed_syncs;
+
+uint32_t proxy_failed_syncs(void) { return failed_syncs; }
+
 static int note_result(int result) {
+    failed_syncs += result == -EIO;
     proxy.all_syncs_succeeded = real->all_syncs_succeeded;
     return result;
 }

@@ -22,6 +22,8 @@ void proxy_begin_event(void);
 void proxy_set_wake_timer(void);
 void proxy_wake_timer_has_fired(void);
 
+/* The number of this process's syncs that have failed with EIO. */
+uint32_t proxy_failed_syncs(void);
 /* True while a sync is pending, or raftsim stalls a thread. */
 bool proxy_has_delay(void);
 /* Wakes the threads whose syncs are complete. Returns true, and the last token of the node, if the

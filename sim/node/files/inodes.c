@@ -31,7 +31,7 @@ static void reset_inode(struct inode *n) {
     n->first = n->last = n->references = n->link_count = n->mode = n->reserved_count = 0;
     n->linked = INODE_NONE;
     n->locked_by = 0;
-    n->is_directory = n->is_in_memory = n->is_memory_root = false;
+    n->is_directory = n->is_in_memory = n->is_memory_root = n->has_unseen_error = false;
 }
 
 struct files *files_new(void) {
@@ -82,6 +82,7 @@ void files_set_storing(struct files *f, bool is_storing) { f->is_storing = is_st
 const struct files_model *files_model(const struct files *f) { return &f->model; }
 void files_set_model(struct files *f, struct files_model model) { f->model = model; }
 void files_fail(struct files *f, enum files_call call, uint32_t nth) { f->failing[call] = nth; }
+bool files_will_fail(const struct files *f, enum files_call call) { return f->failing[call] != 0; }
 void files_set_full(struct files *f, bool is_full) { f->is_full = is_full; }
 bool files_is_full(const struct files *f) { return f->is_full; }
 

@@ -50,8 +50,9 @@ struct inode {
     uint32_t link_count;   /* The links to it that are not free. */
     int locked_by;         /* An open file, or 0. */
     bool is_directory;
-    bool is_in_memory;   /* It lies in a directory that holds_memory(). */
-    bool is_memory_root; /* A power loss empties this directory. */
+    bool is_in_memory;     /* It lies in a directory that holds_memory(). */
+    bool is_memory_root;   /* A power loss empties this directory. */
+    bool has_unseen_error; /* A sync has failed, and no open file has reported that yet. */
     uint32_t reserved_count;
     struct files_range *reserved; /* No two of them touch. */
     uint32_t mode;
@@ -82,6 +83,8 @@ struct file_operation {
 struct open_file {
     uint32_t inode; /* INODE_NONE: closed. */
     bool is_append;
+    bool is_for_write_back; /* See OPEN_FOR_WRITE_BACK. */
+    bool has_error;         /* A sync of its inode has failed, which its own next sync reports. */
 };
 
 /* A sector of a failed sync. The durable image has its new bytes, but a power loss may bring these

@@ -419,6 +419,7 @@ static uint32_t lose_power(struct files *f, uint32_t kept) {
     for (p.report.nth = 1; p.report.nth <= f->undecided_count; p.report.nth++)
         visit_undecided(&p, &f->undecided[p.report.nth - 1]);
     f->undecided_count = 0;
+    for (uint32_t i = 0; i < f->inode_count; i++) f->inodes[i].has_unseen_error = false;
     for (uint32_t i = f->operations[0].newer; i != 0; i = f->operations[i].newer, p.report.nth++) {
         const struct file_operation *operation = &f->operations[i];
         struct inode *queue = queue_of(f, operation);

@@ -2,16 +2,20 @@
 #
 # Each mode has an interpreter, which takes statements from the variable STATEMENTS, and runs those after the Nth `kill` in its Nth
 # restart. It counts its starts in the file s. Mappings have names of one letter, and positions and sizes count pages. A page is filled
-# with one letter, and `load` and `read` print its first and last byte. The statements about names print whether they succeed.
+# with one letter, and `load` and `read` print its first and last byte. The statements about names and those with `try` print whether they succeed.
 #
 #   map MAPPING PAGE COUNT FILE r|rw|private    store MAPPING PAGE LETTER    last MAPPING PAGE LETTER    load MAPPING PAGE
 #   unmap MAPPING PAGE COUNT    msync MAPPING PAGE COUNT    size FILE COUNT    empty FILE    write FILE PAGE LETTER    read FILE PAGE
 #   append FILE 0 LETTER    length FILE    sync FILE    mkdir NAME    remove NAME    rename NAME NAME    link NAME NAME    list DIRECTORY
-#   hold NAME    sync-held    send    kill
+#   hold NAME    sync-held    try-sync FILE    try-sync-held    send    kill
 #
 # Java has no interface for these, nor for unmapping a part:
 #
 #   remap MAPPING OLD_COUNT NEW_COUNT    protect MAPPING PAGE COUNT r|rw    discard MAPPING PAGE COUNT    allocate FILE COUNT
+#
+# Only the kernel in C has these:
+#
+#   sync-disk    try-syncfs-held
 #
 # Linux decides the output of a file of statements, unless it has a scenario in lines after `>`, and its output in lines after `=`.
 # shellcheck shell=sh disable=SC2154
@@ -61,6 +65,7 @@ check_files() {
     compare_with_linux "$1" "$2" files
     compare_with_file "$2" crashes
     compare_with_file "$2" settings
+    compare_with_file "$2" failed_syncs
 }
 
 # check_system_calls PROGRAM NODE - runs the cases that Java cannot express.

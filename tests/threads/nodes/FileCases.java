@@ -102,6 +102,8 @@ final class FileCases implements Node {
             case "list" -> report(line, String.join(" ", file.list()));
             case "hold" -> held = FileChannel.open(file.toPath());
             case "sync-held" -> held.force(true);
+            case "try-sync" -> report(line, trySync(open(name)));
+            case "try-sync-held" -> report(line, trySync(held));
             case "send" -> send();
             default -> throw new IllegalArgumentException(line);
         }
@@ -126,6 +128,15 @@ final class FileCases implements Node {
     private static boolean link(String from, String to) {
         try {
             Files.createLink(Path.of(to), Path.of(from));
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private static boolean trySync(FileChannel channel) {
+        try {
+            channel.force(true);
             return true;
         } catch (IOException _) {
             return false;

@@ -81,6 +81,10 @@ static void execute(const char *line) {
     if (IS("list")) list(line, opendir(name));
     if (IS("hold")) held = open(name, O_RDONLY);
     if (IS("sync-held")) assert(fsync(held) == 0);
+    if (IS("try-sync")) show_success(line, fsync(open_file(name, 0)));
+    if (IS("try-sync-held")) show_success(line, fsync(held));
+    if (IS("sync-disk")) sync();
+    if (IS("try-syncfs-held")) show_success(line, syncfs(held));
     if (IS("send")) send_packet();
     if (IS("kill")) await_kill();
 }

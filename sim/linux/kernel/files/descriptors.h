@@ -50,6 +50,7 @@ struct description {
     uint64_t id;                     /* host_stat.id; 0 for a device. */
     uint64_t offset;                 /* In a directory, it counts entries. */
     int file;                        /* DESCRIPTION_FILE */
+    uint32_t reported_syncs;         /* syncfs() fails if proxy_failed_syncs() exceeds this. */
     struct anchor *anchor;           /* DESCRIPTION_DIRECTORY */
     struct listing *listing;         /* Its entries, once they are read; free() releases them. */
     const struct waitable *waitable; /* DESCRIPTION_WAITABLE; otherwise NULL. */

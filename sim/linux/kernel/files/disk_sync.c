@@ -1,6 +1,8 @@
-/* disk_sync.c - sync() and syncfs(). */
+#include "disk_sync.h"
+
 #include "descriptors.h"
 #include "linux/kernel/call_result.h"
+#include "linux/kernel/host_proxy.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -54,29 +56,40 @@ static bool follow(struct item *item) {
 /* It uses no descriptor, because closing one would release the process's locks of the file. */
 static int sync_item(const struct item *item) {
     if (item->status.is_directory) return kernel_host->sync_directory(kernel_host, item->path);
-    const int file = kernel_host->open(kernel_host, item->path, 0);
+    const int file = kernel_host->open(kernel_host, item->path, OPEN_FOR_WRITE_BACK);
     if (file < 0) return file;
     const int error = kernel_host->sync(kernel_host, file);
     kernel_host->close(kernel_host, file);
     return error;
 }
 
-/* Going backwards, it syncs each directory after its entries. */
+/* Going backwards, it syncs each directory after its entries. It returns the first error, but continues after it. */
 static int sync_disk(void) {
     if (kernel_host == NULL) return 0;
     const struct census census = take_census();
     int error = 0;
-    for (size_t i = census.count; i-- > 0 && error == 0;)
-        if (follow(&census.items[i])) error = sync_item(&census.items[i]);
+    for (size_t i = census.count; i-- > 0;) {
+        const int result = follow(&census.items[i]) ? sync_item(&census.items[i]) : 0;
+        if (error == 0) error = result;
+    }
     free(census.items);
     return error;
 }
 
+static uint32_t reported_syncs;
+
+uint32_t disk_sync_reported(void) { return reported_syncs; }
+
 REPLACES int syncfs(int descriptor) {
-    const struct description *d = description_of(descriptor);
+    struct description *d = description_of(descriptor);
     if (d == NULL || (d->flags & O_PATH)) return int_result(-EBADF);
-    const bool is_on_disk = d->kind == DESCRIPTION_FILE || d->kind == DESCRIPTION_DIRECTORY;
-    return is_on_disk ? int_result(sync_disk()) : 0;
+    if (d->kind != DESCRIPTION_FILE && d->kind != DESCRIPTION_DIRECTORY) return 0;
+    description_hold(d);
+    int error = sync_disk();
+    if (d->reported_syncs < proxy_failed_syncs()) error = -EIO;
+    reported_syncs = d->reported_syncs = proxy_failed_syncs();
+    description_release(d);
+    return int_result(error);
 }
 
 REPLACES void sync(void) { sync_disk(); }

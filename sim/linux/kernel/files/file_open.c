@@ -2,6 +2,7 @@
 #include "attributes.h"
 #include "descriptors.h"
 #include "devices.h"
+#include "disk_sync.h"
 #include "linux/kernel/call_result.h"
 #include "linux/kernel/random_bytes.h"
 
@@ -51,7 +52,8 @@ static int open_on_disk(const struct path *path, int flags, mode_t mode, struct 
 static int open_at(int directory, const char *name, int flags, mode_t mode) {
     if ((flags & O_TMPFILE) == O_TMPFILE) return -EOPNOTSUPP; /* As in many file systems. */
     if (flags & O_PATH) flags &= O_PATH | O_DIRECTORY | O_CLOEXEC;
-    struct description d = {.flags = flags & ~(O_CREAT | O_EXCL | O_NOCTTY | O_TRUNC | O_CLOEXEC)};
+    struct description d = {.flags = flags & ~(O_CREAT | O_EXCL | O_NOCTTY | O_TRUNC | O_CLOEXEC),
+                            .reported_syncs = disk_sync_reported()};
     struct path path;
     int error = path_resolve(directory, name, &path);
     if (error == 0 && device_find(&path, &d.kind)) {

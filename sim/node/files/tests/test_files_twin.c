@@ -45,6 +45,7 @@ static struct twin {
     } operations[STEPS + 1];
     uint64_t last, issued;
     int open[HANDLES + 1];
+    bool has_error[HANDLES + 1];
     struct twin_image now;
     struct twin_image
         base; /* What the last corruption has left; it replaces all earlier operations. */
@@ -181,6 +182,7 @@ static void open_file(void) {
     SAME(files_open(f, paths[path], HOST_CREATE), error ? error : handle);
     if (!error && is_new) add_name((int)t.last + 1, -1, path);
     t.open[handle] = t.now.named[path];
+    t.has_error[handle] = false;
 }
 
 static void resize_file(int handle) {
@@ -308,11 +310,16 @@ static bool has_work(int sync) {
 static void request_sync(int handle) {
     const int sync = t.sync_count++, file = t.open[handle];
     t.syncs[sync].file = file;
-    t.syncs[sync].last = t.last;
+    const bool has_old_error = file && t.has_error[handle];
+    t.syncs[sync].last = has_old_error ? 0 : t.last;
     t.syncs[sync].last_name = 0;
     const int path = (int)below(3), directory = path < 2 ? t.now.named[path] : 0;
     t.syncs[sync].directory = 0;
-    const bool has_failed = has_work(sync) && take_failure(FILES_SYNC);
+    const bool has_new_error = has_work(sync) && take_failure(FILES_SYNC);
+    const bool has_failed = has_old_error || has_new_error;
+    for (int other = 1; other <= HANDLES; other++)
+        t.has_error[other] |= has_new_error && t.open[other] == file;
+    t.has_error[handle] = false;
     t.syncs[sync].has_failed = has_failed;
     if (!file) t.syncs[sync].directory = directory ? directory : ROOT;
     if (!f->model.has_strict_names && !has_failed)
@@ -320,7 +327,7 @@ static void request_sync(int handle) {
     struct files_sync *real = &t.syncs[sync].real;
     SAME(file ? files_sync_file(f, handle, real)
               : files_sync_directory(f, directory ? paths[path] : ".", real),
-         has_work(sync));
+         has_failed || has_work(sync));
     SAME(real->has_failed, has_failed);
 }
 

@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	"errors"
 	"io"
 	"syscall"
 	"unsafe"
@@ -93,7 +94,7 @@ func (p caller) write(d *description, data []byte, offset *int64) (int64, error)
 	}
 	*offset += count
 	if d.flags&syscall.O_DSYNC != 0 { // O_SYNC includes it.
-		return count, d.inode.Sync()
+		return count, d.syncWith(d.inode.Sync)
 	}
 	return count, nil
 }
@@ -159,13 +160,26 @@ func (p caller) sync(descriptor int) error {
 	case p.isObserving:
 		return nil
 	case d.kind == file:
-		return d.inode.Sync()
+		return d.syncWith(d.inode.Sync)
 	}
 	opened, err := p.host.FS().Open(d.path)
 	if err != nil {
 		return err
 	}
 	return opened.Sync()
+}
+
+// syncWith reports a failed sync once to each description that was open, as Linux does. The host cannot, because
+// they share its descriptor.
+func (d *description) syncWith(sync func() error) error {
+	if d.reportedSyncs == d.inode.failedSyncs {
+		if err := sync(); !errors.Is(err, syscall.EIO) {
+			return err
+		}
+		d.inode.failedSyncs++
+	}
+	d.reportedSyncs = d.inode.failedSyncs
+	return syscall.EIO
 }
 
 // ---- sizes ----

@@ -29,7 +29,8 @@ type description struct {
 	references int
 	offset     int64 // In a directory, it counts names.
 
-	inode *inode // Of a file.
+	inode         *inode // Of a file.
+	reportedSyncs int    // Those of inode.failedSyncs that it need not report.
 
 	id        uint64 // This and the following are of a directory.
 	path      string
@@ -41,11 +42,12 @@ type description struct {
 // one file open many times, as programs do that rely on the finalizer of os.File, which has no effect here.
 type inode struct {
 	*raftsim.File
-	id         uint64
-	references int    // Descriptions and mappings.
-	cache      *cache // It is nil until the file is mapped.
-	locks      []lock
-	unlocked   chan struct{} // If a goroutine waits for a lock, it is closed when the locks change.
+	id          uint64
+	references  int    // Descriptions and mappings.
+	cache       *cache // It is nil until the file is mapped.
+	locks       []lock
+	failedSyncs int
+	unlocked    chan struct{} // If a goroutine waits for a lock, it is closed when the locks change.
 }
 
 // The numbers of descriptors are far above those of real files, in case that C code gets one.
@@ -178,7 +180,7 @@ func (p caller) openFile(at place, flags int, create raftsim.OpenFlag) (int64, e
 			return 0, err
 		}
 	}
-	return p.add(&description{kind: file, flags: flags &^ openOnlyFlags, inode: n}, at.path), nil
+	return p.add(&description{kind: file, flags: flags &^ openOnlyFlags, inode: n, reportedSyncs: n.failedSyncs}, at.path), nil
 }
 
 // ---- copying and closing ----

@@ -12,6 +12,7 @@ const readAndWrite = syscall.PROT_READ | syscall.PROT_WRITE
 
 type mapping struct {
 	inode      *inode
+	opened     *description // A sync of the mapping reports its errors.
 	start, end uintptr
 	offset     int64 // Of start in the file.
 	isShared   bool
@@ -43,7 +44,7 @@ func (p caller) mmap(length int64, protection, flags, descriptor int, offset int
 	case length <= 0 || offset < 0 || wholePages(offset) != uintptr(offset) || kind == 0:
 		return 0, syscall.EINVAL
 	}
-	m := mapping{inode: d.inode, isShared: kind != syscall.MAP_PRIVATE, mayWrite: kind == syscall.MAP_PRIVATE || d.isWritable()}
+	m := mapping{inode: d.inode, opened: d, isShared: kind != syscall.MAP_PRIVATE, mayWrite: kind == syscall.MAP_PRIVATE || d.isWritable()}
 	if !d.isReadable() || protection&syscall.PROT_WRITE != 0 && !m.mayWrite {
 		return 0, syscall.EACCES
 	}
@@ -91,7 +92,7 @@ func (p caller) changeMapping(c *Call) (int64, error) {
 	case wholePages(int64(start)) != start || c.Number == syscall.SYS_MSYNC && !areSyncFlags(c.Int(2)):
 		err = syscall.EINVAL
 	case c.Number == syscall.SYS_MSYNC && c.Int(2)&syscall.MS_SYNC != 0 && m.isShared && !p.isObserving:
-		err = scheduler.Msync(m.inode.File, m.offsetOf(start), m.offsetOf(start+size))
+		err = m.opened.syncWith(func() error { return scheduler.Msync(m.inode.File, m.offsetOf(start), m.offsetOf(start+size)) })
 	case c.Number == syscall.SYS_MPROTECT && c.Int(2)&syscall.PROT_WRITE != 0 && !m.mayWrite:
 		err = syscall.EACCES
 	case c.Number == syscall.SYS_MPROTECT:

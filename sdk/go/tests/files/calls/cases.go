@@ -108,6 +108,10 @@ func execute(line string, addresses map[string]uintptr) {
 		held = open(name, os.O_RDONLY)
 	case "sync-held":
 		must(held.Sync())
+	case "try-sync":
+		report(file(name).Sync() == nil)
+	case "try-sync-held":
+		report(held.Sync() == nil)
 	}
 }
 
