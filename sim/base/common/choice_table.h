@@ -506,7 +506,9 @@ struct choice_row {
     /* If the disk counts blocks, the halves of a block that are still free (none). */ \
     ROW(FREE_BLOCKS, "free-blocks", PARAMETER, .percent = 70, .is_scripted = true) \
     /* 1: faults hit only one follower at a time, and the live quorum has it and its leader. */ \
-    ROW(ONE_FOLLOWER, "one-follower", PARAMETER)
+    ROW(ONE_FOLLOWER, "one-follower", PARAMETER) \
+    /* The call with which a series of all errors of an executable's disk begins (there is no series). */ \
+    ROW(ERROR_SERIES, "error-series", DISTURBANCE)
 /* clang-format on */
 
 #define CHOICE_ID(label, ...) CHOICE_##label,

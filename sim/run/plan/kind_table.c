@@ -121,7 +121,8 @@ const struct profile_row profile_table[PROFILE_COUNT] = {
     [PROFILE_DISK_ERRORS] = {"disk-errors", "an executable's reads, writes and syncs fail, and its disk fills up, also while it "
         "starts; a quarter of the seeds also have the faults of swarm",
         draw_disk_errors, .needs = NEED(FILE_ERRORS) | NEED(FILE_ERROR_SETTING),
-        .share = {1000, 0, 0}, AIM(COVERAGE_FILE_ERROR)},
+        /* Any 30 consecutive seeds must have this kind. It would have the first seed of absence, so it takes the next. */
+        .share = {1000, 0, 0}, .first_seed = 51, AIM(COVERAGE_FILE_ERROR)},
     [PROFILE_SLOW_LINKS] = {"slow-links", "all links, or one, are as slow as the fault model allows, also in the liveness phase; "
         "followers are away in turns, or else the seed has the faults of swarm",
         draw_slow_links, .share = {1200, 500, 400}, AIM(COVERAGE_ACKNOWLEDGED, COVERAGE_CRASH)},

@@ -6,9 +6,11 @@
 #define PHASE_H
 
 #include "cluster/world/cluster.h"
+#include "error_series.h"
 
 enum phase_id {
     PHASE_SETUP,
+    PHASE_ERROR_SERIES,
     PHASE_WARM_UP,
     PHASE_FAULTS,
     PHASE_EPISODE,
@@ -30,13 +32,14 @@ struct phase {
     bool has_begun;
     const struct step_record *(*first_event)(
         struct cluster *); /* Of this phase; NULL: it has none of its own. */
-    /* Those of the cluster when the phase began, or when a warm-up last applied an entry. */
+    /* Those of the cluster when the phase began, or when it last made progress. */
     uint64_t steps, events, clock_us;
     struct {
         bool is_late, has_absence;
         uint64_t applied, end; /* The highest applied index, and the one that ends the warm-up. */
         uint64_t events;       /* The cluster's count of events when the warm-up began. */
     } warm_up;
+    struct error_series error_series;
 };
 
 /* Handles the next event, in this phase or a later one. Returns NULL once all phases are over. */

@@ -1,5 +1,7 @@
 """A server may exit over an error of its disk, but not continue without its consensus or its state."""
 
+import re
+
 import pytest
 
 RESTARTED = "the server exits after an error of its disk, and will be restarted"
@@ -104,6 +106,58 @@ def test_a_campaign_finds_a_server_that_lingers(sim, server, transport):
 def test_a_campaign_finds_a_server_that_takes_an_unreadable_file_for_a_missing_one(sim, server):
     sim.search(f"{server(FORGETS)} --nodes 3 --profile disk-errors",
                "monotonic/* or log-retention/* or leader-completeness/*", 4)
+
+
+# This server also reads in service. It outlives only an error of one call, in one situation.
+READS = ("    def save(self) -> None:\n", """    def save(self) -> None:
+        if hasattr(self, "deadline") and os.path.exists("state"):
+            with open("state") as file:
+                file.read()
+""")
+SITUATIONS = [(call, place) for call in ("write", "fsync", "read", "ENOSPC") for place in ("__init__", "run")]
+
+
+def lingers_after(call, place):
+    """The call is in the innermost line of server.py. The template's writes take effect in flush(), and its start reads in load()."""
+    words = {"write": ("flush(", "open("), "fsync": ("fsync(",), "read": ("read(", "load(")}.get(call, ("",))
+    return (LOOP, f"""try:
+    {LOOP}
+except OSError as error:
+    import errno, traceback
+    frames = [frame for frame in traceback.extract_tb(error.__traceback__) if frame.filename == __file__]
+    if (frames[1].name == {place!r} and error.errno == errno.{"ENOSPC" if call == "ENOSPC" else "EIO"}
+            and any(word in frames[-1].line for word in {words!r})):
+        time.sleep(1e6)
+    raise""")
+
+
+def test_a_seed_has_each_error_in_service_and_at_a_start(sim, server):
+    names = (LOOP, f"""try:
+    {LOOP}
+except OSError as error:
+    print("ends in", error.__traceback__.tb_next.tb_frame.f_code.co_name, flush=True)
+    raise""")
+    node = server(READS, names)
+    out = sim.run(f"run {node} --nodes 3 --profile disk-errors --seed 1 --trace --export run.scn").out
+    errors = re.findall(r"(?s)raftsim: (\w+)\(\) fails for [\w.]+: (Input|No space).*?ends in (\w+)", out)
+    assert {(call if reason == "Input" else "full", place) for call, reason, place in errors[:8]} == {
+        (call, place) for call in ("pwrite", "sync", "pread", "full") for place in ("__init__", "run")}
+    events = re.compile(r"(?m)^.*(?:deliver|fails for).*")
+    assert events.findall(sim.run(f"replay run.scn {node} --trace").out) == events.findall(out)
+
+
+@pytest.mark.full
+@pytest.mark.parametrize("call, place", SITUATIONS)
+def test_any_seed_of_the_kind_finds_a_server_that_lingers_after_one_error(sim, server, call, place):
+    node = server(READS, lingers_after(call, place))
+    result = sim.json(f"run {node} --nodes 3 --profile disk-errors --seed 1 --set stall-limit=10 --no-shrink", 3)
+    assert result.finding["check"] == "progress"
+
+
+@pytest.mark.full
+def test_30_default_seeds_find_a_server_that_lingers_after_a_failed_sync_at_its_start(sim, server):
+    node = server(lingers_after("fsync", "__init__"))
+    assert sim.json(f"run {node} --nodes 3 --seeds 1..30 --no-shrink", 3).finding["check"] == "progress"
 
 
 def test_a_description_can_rule_the_errors_out(sim, server):

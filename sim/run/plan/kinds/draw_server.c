@@ -76,4 +76,5 @@ void draw_disk_errors(struct draw *d) {
     }
     d->config->file_errors = 1;
     set_percent(d, CHOICE_FAIL, scaled(d, 3, 12));
+    if (has_default_steps(d->request)) set_percent(d, CHOICE_ERROR_SERIES, 100);
 }

@@ -65,6 +65,20 @@ Test(kinds, any_40_consecutive_seeds_have_each_kind_with_a_twentieth) {
     }
 }
 
+/* Thirty consecutive multiples of the golden ratio leave no gap of more than 5.6 % of the circle. That holds for all
+ * later seeds too, but among the first thousand some have a fixed kind. */
+Test(kinds, any_30_consecutive_seeds_of_an_executable_have_the_series_of_disk_errors) {
+    const struct profile_request r = request_at(LEVEL_CALLS);
+    cr_assert_gt(profile_table[PROFILE_DISK_ERRORS].share[LEVEL_CALLS], 0.056 * total_share(0));
+    for (uint64_t seed = 1, last = 0; seed <= SEEDS; seed++) {
+        struct cluster_config config;
+        struct choice_probabilities rates;
+        profile_draw(&r, seed, &config, &rates);
+        if (rates.by_label[CHOICE_ERROR_SERIES] == choice_percent(100)) last = seed;
+        cr_assert_lt(seed - last, 30);
+    }
+}
+
 Test(kinds, a_rare_kind_has_an_early_seed) {
     const struct profile_request r = request_at(LEVEL_CALLS);
     for (int k = 0; k < PROFILE_COUNT; k++) {
