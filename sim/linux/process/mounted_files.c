@@ -16,6 +16,7 @@
 #include "named_pipes.h"
 #include "process_hooks.h"
 #include "program_threads.h"
+#include "real_metadata.h"
 
 static struct mount {
     enum mount_kind kind;
@@ -29,6 +30,7 @@ static const char *real_home = "";
 struct mounted_file {
     enum mount_kind kind;
     int real;
+    uint32_t source_time; /* See real_metadata_source_time(). */
     struct stat status;
     char path[];
 };
@@ -50,8 +52,17 @@ void mounted_set_real_home(const char *path) { real_home = process_copy_text(pat
 
 /* ---- open files ---- */
 
+static long read_at(const struct mounted_file *f, void *bytes, size_t size, long offset) {
+    const long result = REAL(pread64, f->real, bytes, size, offset);
+    for (long i = 0; f->source_time != 0 && i < (long)sizeof f->source_time; i++) {
+        const long at = SOURCE_TIME_OFFSET + i - offset;
+        if (at >= 0 && at < result) ((uint8_t *)bytes)[at] = (uint8_t)(f->source_time >> 8 * i);
+    }
+    return result;
+}
+
 static long read_file(struct description *d, void *bytes, size_t size) {
-    const long result = REAL(pread64, mounted_file_descriptor(d), bytes, size, d->offset);
+    const long result = read_at(d->state, bytes, size, (long)d->offset);
     if (result > 0) d->offset += (uint64_t)result;
     return result;
 }
@@ -99,6 +110,7 @@ static int add_descriptor(enum mount_kind kind, int real, const struct stat *sta
     }
     f->kind = kind;
     f->real = real;
+    f->source_time = 0;
     f->status = *status;
     stpcpy(f->path, path);
     return descriptor;
@@ -112,7 +124,7 @@ int mounted_file_descriptor(const struct description *d) {
 long mounted_read(int descriptor, void *bytes, size_t size, long offset) {
     const struct mounted_file *f = file_of(descriptor);
     if (f == NULL) return from_libc(pread(descriptor, bytes, size, offset));
-    return REAL(pread64, f->real, bytes, size, offset);
+    return read_at(f, bytes, size, offset);
 }
 
 long mounted_fstat(int descriptor, struct stat *out) {
@@ -137,26 +149,39 @@ static int compare_names(const void *a, const void *b) {
 }
 
 static void add_entry(struct description *d, const struct dirent *real) {
-    if (strcmp(real->d_name, "raftsim-out") == 0) return; /* It appears during a campaign. */
     void *grown = realloc(d->listing, sizeof *d->listing + (d->listing->count + 1) * sizeof *real);
     if (grown == NULL) link_not_simulated("has no memory to list a directory");
     d->listing = grown;
     struct dirent *entry = memset(&d->listing->entries[d->listing->count++], 0, sizeof *entry);
     entry->d_ino = 1;
     entry->d_reclen = real->d_reclen;
-    entry->d_type = real->d_type == DT_LNK ? DT_UNKNOWN : real->d_type;
+    entry->d_type = real->d_type;
     stpcpy(entry->d_name, real->d_name);
 }
 
 static void list_descriptors(struct description *d) {
     enum { ENTRY_SIZE = 32 };
     for (int descriptor = 0; descriptor < DESCRIPTOR_CHOSEN_LIMIT; descriptor++) {
-        struct dirent entry = {.d_reclen = ENTRY_SIZE, .d_type = DT_LNK};
+        struct dirent entry = {.d_reclen = ENTRY_SIZE, .d_type = DT_UNKNOWN};
         if (description_of(descriptor) == NULL) continue;
         snprintf(entry.d_name, sizeof entry.d_name, "%d", descriptor);
         add_entry(d, &entry);
     }
 }
+
+static unsigned char find_type(int directory, const char *name);
+
+/* Some file systems list no types, and the program sees no symbolic link. */
+static void add_real_entry(int directory, struct dirent *real) {
+    if (strcmp(real->d_name, "raftsim-out") == 0) return; /* It appears during a campaign. */
+    if (real->d_type != DT_REG && real->d_type != DT_DIR)
+        real->d_type = find_type(directory, real->d_name);
+    if (real->d_type != DT_UNKNOWN) add_entry(description_of(directory), real);
+}
+
+static bool has_listed;
+
+bool mounted_has_listed(void) { return has_listed; }
 
 /* The real order depends on the machine. */
 void mounted_provide_listing(int descriptor) {
@@ -166,10 +191,11 @@ void mounted_provide_listing(int descriptor) {
     if (f == NULL || d->listing != NULL || !S_ISDIR(f->status.st_mode)) return;
     d->listing = process_allocate(sizeof *d->listing);
     if (f->kind == MOUNT_DESCRIPTORS) list_descriptors(d);
+    else has_listed = true;
     for (long size; (size = REAL(getdents64, f->real, buffer, sizeof buffer)) > 0;)
         for (long at = 0; at < size;) {
-            const struct dirent *entry = (const struct dirent *)((char *)buffer + at);
-            add_entry(d, entry);
+            struct dirent *entry = (struct dirent *)((char *)buffer + at);
+            add_real_entry(descriptor, entry);
             at += entry->d_reclen;
         }
     qsort(d->listing->entries, d->listing->count, sizeof buffer[0], compare_names);
@@ -280,25 +306,23 @@ static bool locate(int directory, const char *name, struct location *out) {
     return out->mount != NULL;
 }
 
-/* Interpreters compare the times of sources with those in their caches, and the dynamic linker compares inodes.
- * Opening a device or a FIFO could have an effect, so those are absent. */
 static long stat_location(const struct location *at, struct stat *out) {
-    struct stat real = {.st_mode = at->mount->kind == MOUNT_DESCRIPTORS ? S_IFDIR : S_IFREG,
-                        .st_size = (off_t)at->mount->size,
-                        .st_ino = 1};
-    const long error = at->mount->kind == MOUNT_REAL ? REAL(stat, at->real, &real) : 0;
-    if (error < 0) return error;
-    if (!S_ISREG(real.st_mode) && !S_ISDIR(real.st_mode)) return -ENOENT;
-    *out = (struct stat){.st_dev = real.st_dev,
-                         .st_ino = real.st_ino,
-                         .st_mode = real.st_mode | S_IRUSR,
+    if (at->mount->kind == MOUNT_REAL) return real_metadata_stat(at->real, out);
+    const mode_t type = at->mount->kind == MOUNT_DESCRIPTORS ? S_IFDIR : S_IFREG;
+    *out = (struct stat){.st_ino = 1,
+                         .st_mode = type | S_IRUSR,
                          .st_nlink = 1,
                          .st_uid = getuid(),
+                         .st_size = (off_t)at->mount->size,
                          .st_blksize = 4096};
-    if (S_ISDIR(real.st_mode)) return 0;
-    out->st_size = real.st_size;
-    out->st_mtime = real.st_mtime;
     return 0;
+}
+
+/* Returns DT_UNKNOWN if the name is absent. */
+static unsigned char find_type(int directory, const char *name) {
+    struct location at;
+    if (!locate(directory, name, &at)) return DT_UNKNOWN;
+    return at.mount->kind == MOUNT_REAL ? real_metadata_type(at.real) : DT_REG;
 }
 
 static long open_text(const struct mount *m) {
@@ -353,8 +377,11 @@ long mounted_open(int directory, const char *name, int flags, mode_t mode) {
     const long real =
         at.mount->kind == MOUNT_REAL ? REAL(open, at.real, O_RDONLY) : open_text(at.mount);
     if (real < 0) return real;
-    if (at.mount->kind == MOUNT_REAL) link_post_text(CALL(LINK_REAL_FILE), at.real, "");
-    return add_descriptor(at.mount->kind, (int)real, &status, at.path, flags);
+    const int descriptor = add_descriptor(at.mount->kind, (int)real, &status, at.path, flags);
+    if (descriptor < 0 || at.mount->kind != MOUNT_REAL) return descriptor;
+    link_post_text(CALL(LINK_REAL_FILE), at.real, "");
+    file_of(descriptor)->source_time = real_metadata_source_time(at.real, (int)real);
+    return descriptor;
 }
 
 bool mounted_implies_directory(const char *path) {

@@ -24,6 +24,7 @@ void mount_add_bytes(const char *path, const char *bytes, size_t size);
 void mounted_set_real_home(const char *path); /* The path appears only in reports. */
 /* Returns the descriptor of Linux, or -1 if the description is NULL or not of a mounted file. */
 int mounted_file_descriptor(const struct description *);
+bool mounted_has_listed(void); /* True once the program has read a real directory. */
 bool mounted_covers(int directory, const char *name);
 /* True for /tmp and its like, and for the directories above a mount. `path` lacks the first slash. */
 bool mounted_implies_directory(const char *path);

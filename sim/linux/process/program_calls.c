@@ -15,6 +15,7 @@
 
 #include "asynchronous_io.h"
 #include "link_host.h"
+#include "linux/kernel/files/mappings.h"
 #include "linux/kernel/identity.h"
 #include "mounted_files.h"
 #include "named_pipes.h"
@@ -145,6 +146,19 @@ long program_call(long number, const union argument a[6]) {
     const long result = serve(number, a);
     if (result < 0) note_refusal(number, a, -result);
     return result;
+}
+
+bool program_call_depends_on_listing(long number, const union argument a[6]) {
+    bool is_file;
+    if (!mounted_has_listed()) return false;
+    switch (number) {
+    case SYS_getdents64: return mounted_file_descriptor(description_of(N(0))) >= 0;
+    case SYS_brk: return true;
+    case SYS_mmap: return (N(3) & (MAP_ANONYMOUS | MAP_FIXED)) == MAP_ANONYMOUS;
+    case SYS_mremap:
+    case SYS_munmap: return mappings_first_part(P(0), S(1), &is_file) >= S(1) && !is_file;
+    default: return false;
+    }
 }
 
 bool program_call_may_stall(long number, bool counts_all) {

@@ -9,7 +9,6 @@
 #include "base/os/go_functions.h"
 #include "call_counter.h"
 #include "process_hooks.h"
-#include "processor.h"
 #include "program_clocks.h"
 #include "program_memory.h"
 
@@ -156,25 +155,34 @@ bool breakpoints_include(uint64_t address) {
 
 /* ---- mappings ---- */
 
-/* This function returns four bytes of getrandom(). */
-extern const char random_code[], random_code_end[];
+/* The first function leaves an object without a file or a source. The second returns four bytes of getrandom(). */
+extern const char device_code[], random_code[], random_code_end[];
 __asm__(".pushsection .rodata\n"
+        "device_code: xor %eax, %eax; mov %rax, (%rdi); mov %rax, 8(%rdi); ret\n"
         "random_code: push $0; mov %rsp, %rdi; mov $4, %esi; xor %edx, %edx\n"
         "    mov $318, %eax; syscall; pop %rax; ret\n"
         "random_code_end:\n"
         ".popsection");
 
-/* Most programs that use RDRAND or RDSEED do so through std::random_device of libstdc++. */
+static void replace_function(const struct code *c, const Elf64_Sym *s, const char *code,
+                             const char *end) {
+    const uint64_t address = address_of(c, s), size = (uint64_t)end - (uint64_t)code;
+    if (s->st_size >= size && make_writable(address, size)) memcpy((void *)address, code, size);
+}
+
+/* Most programs that use RDRAND or RDSEED do so through std::random_device of libstdc++. If CPUID hides those, its
+ * constructor makes system calls instead, so that is replaced too. */
 static void replace_random_device(struct code *c) {
-    const size_t size = (uint64_t)random_code_end - (uint64_t)random_code;
+    static const char init[] = "_ZNSt13random_device7_M_initE"; /* Its parameters follow. */
     find_table(c);
     for (size_t i = 0; i < c->table.count; i++) {
         const Elf64_Sym *s = &c->table.symbols[i];
-        const uint64_t address = s->st_size >= size ? address_of(c, s) : 0;
-        if (address != 0 &&
-            strcmp(elf_name_of(&c->table, s), "_ZNSt13random_device9_M_getvalEv") == 0 &&
-            make_writable(address, size))
-            memcpy((void *)address, random_code, size);
+        if (address_of(c, s) == 0) continue;
+        const char *name = elf_name_of(&c->table, s);
+        if (strncmp(name, init, strlen(init)) == 0)
+            replace_function(c, s, device_code, random_code);
+        if (strcmp(name, "_ZNSt13random_device9_M_getvalEv") == 0)
+            replace_function(c, s, random_code, random_code_end);
     }
 }
 
@@ -186,7 +194,7 @@ void symbols_add(uint64_t address, size_t size, int real_file, uint64_t offset) 
     *c = (struct code){address, size, offset, {(char *)file, (size_t)file_size}, .next = codes};
     codes = c;
     are_all_armed = false;
-    if (!processor_hides_rdrand) replace_random_device(c);
+    replace_random_device(c);
 }
 
 static bool overlaps(const struct code *c, uint64_t address, size_t size) {

@@ -17,6 +17,8 @@ struct task {
     uint64_t blocked_after_call; /* With has_call_mask, as in ppoll(). */
     bool has_call_mask;
     stack_t signal_stack;
+    uint64_t
+        listing_calls; /* Its consecutive calls of which program_call_depends_on_listing() is true. */
     struct task *next;
 };
 
