@@ -57,18 +57,29 @@ static void emit_sent(struct event_source *s, const struct cluster *c, const str
         const struct packet *packet = &c->network.packets[slot];
         s->last_order = packet->order;
         emit_send(s, c, p, packet, slot);
-        s->messages[slot] = s->message_count;
+        s->previous_holders[slot] = s->holders[slot];
+        s->holders[slot] = (struct slot_holder){packet->order, s->message_count};
     }
 }
 
-/* The network loses a packet as it leaves, and reports that after the action that sent it. */
-static void emit_lost(struct event_source *s, const struct cluster *c, const struct performed *p) {
-    if (p->action->slot != 0) {
-        emit_end(s, c, p, p->packet, REPORT_LOSE, s->messages[p->action->slot]);
-        return;
+/* Returns the identity of a packet that has been in flight, or 0 if its sending was never reported. */
+static uint64_t find_message(const struct event_source *s, const struct network *n,
+                             const struct packet *packet) {
+    for (uint32_t slot = 1; slot <= n->used; slot++) {
+        if (s->holders[slot].order == packet->order) return s->holders[slot].message;
+        if (s->previous_holders[slot].order == packet->order)
+            return s->previous_holders[slot].message;
     }
-    emit_send(s, c, p, p->packet, 0);
-    emit_end(s, c, p, p->packet, REPORT_LOSE, s->message_count);
+    return 0;
+}
+
+/* A packet that is lost as it leaves was never in flight, so its sending is reported here. */
+static void emit_lost(struct event_source *s, const struct cluster *c, const struct performed *p) {
+    const uint32_t slot = p->action->slot;
+    const uint64_t message =
+        slot != 0 ? s->holders[slot].message : find_message(s, &c->network, p->packet);
+    if (message == 0) emit_send(s, c, p, p->packet, 0);
+    emit_end(s, c, p, p->packet, REPORT_LOSE, message != 0 ? message : s->message_count);
 }
 
 /* Packets that met a cut link as they left. The network says nothing of them; those that had waited
@@ -105,7 +116,7 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     switch (p->action->type) {
     case ACTION_DELIVER: /* Without a fact, the target was down or the link cut. */
         emit_end(s, c, p, p->packet, p->fact_count > 0 ? REPORT_RECEIVE : REPORT_LOSE,
-                 s->messages[p->action->slot]);
+                 s->holders[p->action->slot].message);
         break;
     case ACTION_DROP: emit_lost(s, c, p); break;
     case ACTION_DUPLICATE: break; /* The copy itself is sent. */

@@ -6,7 +6,10 @@
  *
  * The source is an observer. It gives each packet an identity, so that a writer can draw a line
  * from the event that sent it to the event that received it. Nothing is stored but the packets in
- * flight: a run of a million steps streams through. */
+ * flight: a run of a million steps streams through.
+ *
+ * Each packet that is no longer in flight has had one RECEIVE or LOSE, unless an ACTION_DROP_ALL has
+ * removed it. */
 #ifndef EVENT_H
 #define EVENT_H
 
@@ -26,12 +29,17 @@ struct report_event {
     uint64_t step, time_us;
     node_id node, peer; /* 0: none. */
     uint64_t message;   /* The identity of the packet, from 1 on; 0: the event is about none. */
-    uint32_t slot; /* The slot of the packet in the network; 0: it is lost as it leaves. Slots are
-                    * used again. */
-    bool is_copy;  /* The network has doubled another packet, and this is the copy. */
-    uint32_t original;           /* SEND of a copy: the slot of the packet that was doubled. */
-    char words[ACTION_TEXT_MAX]; /* The action, or what the packet says: first its type. */
+    uint32_t slot;     /* The slot of the packet in the network; 0: it is lost as it leaves, or with
+                    * its connection. Slots are used again. */
+    bool is_copy;      /* The network has doubled another packet, and this is the copy. */
+    uint32_t original; /* SEND of a copy: the slot of the packet that was doubled. */
+    char words[ACTION_TEXT_MAX];       /* The action, or what the packet says: first its type. */
     const struct performed *performed; /* The action, with the facts that it led to. */
+};
+
+struct slot_holder {
+    uint64_t order;   /* That of the packet. */
+    uint64_t message; /* Its identity. */
 };
 
 struct event_source {
@@ -40,8 +48,11 @@ struct event_source {
     void *context;
     struct operation_names names; /* May be set after event_source_begin(). */
     uint64_t message_count;
-    uint64_t last_order;                        /* Packets of a higher order have left since. */
-    uint64_t messages[NETWORK_PACKETS_MAX + 1]; /* The identity of the packet in each slot. */
+    uint64_t last_order; /* Packets of a higher order have left since. */
+    struct slot_holder holders[NETWORK_PACKETS_MAX + 1];
+    /* The packets of a broken connection are reported after the action, which may have taken their
+     * slots again. */
+    struct slot_holder previous_holders[NETWORK_PACKETS_MAX + 1];
 };
 
 void event_source_begin(struct event_source *s,

@@ -313,9 +313,19 @@ static void note_message(struct timeline *t, const struct report_event *e) {
     CHANGE(t, message_row, t->sender);
     ADD(t, message_link, (unsigned)e->node << 7 | (unsigned)e->peer << 1 | e->is_copy);
     if (e->is_copy)
-        CHANGE(t, message_original, e->original != 0 ? t->source.messages[e->original] : 0);
+        CHANGE(t, message_original, e->original != 0 ? t->source.holders[e->original].message : 0);
     TEXT(t, message_text, e->words);
     t->message_count++;
+}
+
+/* The steps of the gap have no rows, but they may end packets that the rows before them have sent. */
+static void note_omitted(struct timeline *t, const struct report_event *e) {
+    const bool ends_all = e->kind == REPORT_ACTION && e->performed->action->type == ACTION_DROP_ALL;
+    const bool ends_one = e->message != 0 && e->message <= t->message_count;
+    t->is_resuming = true;
+    if (!ends_all && !ends_one) return;
+    ADD(t, omitted_message, e->message);
+    ADD(t, omitted_end, e->step << 1 | (e->kind == REPORT_RECEIVE));
 }
 
 static void note_event(void *context, const struct cluster *c, const struct report_event *e) {
@@ -328,7 +338,7 @@ static void note_event(void *context, const struct cluster *c, const struct repo
     t->index_origin = node_facts(c->impl)->index_origin;
     if (t->end_step != 0 && e->step > t->end_step) return;
     if (e->step >= t->gap_from && e->step <= t->gap_to && t->gap_to != 0) {
-        t->is_resuming = true;
+        note_omitted(t, e);
         return;
     }
     if (t->gap_row == 0 && t->gap_to != 0 && e->step > t->gap_to) {

@@ -37,6 +37,8 @@
     X(message_original) /* Only of copies: the id of the packet that was doubled, or 0. */         \
     X(message_text)                                                                                \
     X(message_text_numbers)                                                                        \
+    X(omitted_message) /* A packet ends in the gap; 0: all that are in flight do. */               \
+    X(omitted_end)     /* step << 1 | it is delivered */                                           \
     X(cell_row)                                                                                    \
     X(cell_node)                                                                                   \
     X(cell_fields) /* Bit i: field i has changed. */                                               \
