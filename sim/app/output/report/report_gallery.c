@@ -9,6 +9,7 @@
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
+#include "base/os/path.h"
 #include "base/os/shared_memory.h"
 #include "base/os/terminal/output.h"
 #include "gallery_guide.h"
@@ -102,11 +103,23 @@ static void free_site(struct site *site) {
     shared_memory_free(site->picture, sizeof *site->picture);
 }
 
+static size_t stem_length(const char *name) {
+    return strlen(name) - (path_has_suffix(name, ".scn") ? strlen(".scn") : 0);
+}
+
+/* Without the extension, "figure-8.scn" comes before its variant "figure-8-safe.scn". */
+static int compare_names(const char *a, const char *b) {
+    const size_t length_a = stem_length(a), length_b = stem_length(b);
+    const int order = strncmp(a, b, length_a < length_b ? length_a : length_b);
+    if (order != 0) return order;
+    return length_a == length_b ? strcmp(a, b) : length_a < length_b ? -1 : 1;
+}
+
 static int compare_places(const struct gallery_guide *g, const char *a, const char *b) {
     size_t place_a = gallery_guide_place(g, a, strlen(a));
     size_t place_b = gallery_guide_place(g, b, strlen(b));
     if (place_a != place_b) return place_a < place_b ? -1 : 1;
-    return strcmp(a, b);
+    return compare_names(a, b);
 }
 
 static int compare_entries(const void *a, const void *b, void *guide) {
