@@ -14,6 +14,7 @@ struct report_about {
     const char *node, *build; /* The implementation under test. */
     const char *file;         /* The file that was run, as it was named. */
     const char *replay;       /* The command that runs it again. */
+    const char *directory;    /* The working directory of that command. */
     const char *scenario;     /* The text of the scenario. */
     bool has_failed;
     char outcome[64];      /* "violation commit-quorum", "held", "stalled progress", ... */

@@ -95,9 +95,8 @@ static void write_summary(FILE *out, const struct page_run *run) {
     page_add_html(out, a->observation);
     if (a->cause[0] != 0) fputs("<p>", out);
     page_add_html(out, a->cause);
-    if (a->replay != NULL) fputs("<p>Reproduce: <code>", out);
-    page_add_html(out, a->replay);
-    if (a->replay != NULL) fputs("</code>\n", out);
+    write_block(out, "Reproduce:", a->replay);
+    write_block(out, "In the directory:", a->directory);
     write_evidence(out, &a->violation);
     const struct harm_line harm = violation_harm_line(&a->violation);
     if (harm.text[0] != 0) fputs("<p>", out);
@@ -173,6 +172,7 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     put_text(w, "build", a->build);
     put_text(w, "file", a->file);
     put_text(w, "replay", a->replay);
+    put_text(w, "directory", a->directory);
     put_text(w, "scenario", a->scenario);
     put_text(w, "outcome", outcome_of(a));
     put_text(w, "text", a->text);

@@ -20,6 +20,7 @@ static char *page_of(const char *words, struct timeline *t) {
                                  .build = words,
                                  .file = words,
                                  .replay = words,
+                                 .directory = words,
                                  .scenario = words};
     struct page_run run = {.about = &about, .timeline = t};
     char *page = NULL;

@@ -19,6 +19,7 @@ static struct report_run describe_run(const struct options *o, const char *path,
     return (struct report_run){.run = *run,
                                .program = o->common.program,
                                .file = path,
+                               .options = &o->common,
                                .has_node = run->scenario != NULL && o->common.has_node,
                                .has_seed = run->scenario != NULL && o->common.has_seeds,
                                .may_shrink = !o->common.no_shrink};

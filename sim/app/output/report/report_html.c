@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/common/embedded_text.h"
 #include "base/common/store.h"
@@ -18,6 +19,7 @@
 #include "run/scenario/file_list.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
+#include "search/triage/repro_command.h"
 
 /* One of the runs of a page. */
 struct view {
@@ -97,7 +99,9 @@ static void free_view(struct view *view) {
     shared_memory_free(view->timeline, sizeof *view->timeline);
 }
 
+/* The command and the scenario have their paths as they were typed, so they need this directory. */
 static void set_replay(const char *program, const char *file, struct view *view) {
+    static char directory[PATH_MAX];
     struct text replay = text_begin(view->replay, sizeof view->replay);
     if (file == NULL) return;
     text_add_quoted(&replay, program);
@@ -106,16 +110,29 @@ static void set_replay(const char *program, const char *file, struct view *view)
     program_add_option(&replay);
     view->about.file = file;
     view->about.replay = view->replay;
+    view->about.directory = getcwd(directory, sizeof directory);
 }
 
-/* The options of the command line beside the file. */
+static void add_option(struct text *command, const char *option, const char *value) {
+    if (value == NULL) return;
+    text_add(command, " %s ", option);
+    text_add_quoted(command, value);
+}
+
+/* The options of the command line beside the file. The name of a node includes its machine. */
 static void add_options(const struct html_report *r, struct view *view) {
+    const struct common_options *o = r->run.options;
+    if (o == NULL) return;
     size_t length = strlen(view->replay);
     struct text replay = text_begin(view->replay + length, sizeof view->replay - length);
-    bool needs_node = r->run.has_node && !node_facts(r->run.run.impl)->is_program;
-    if (needs_node) text_add(&replay, " --node ");
-    if (needs_node) text_add_quoted(&replay, r->run.run.impl->name);
+    if (r->run.has_node && !node_facts(r->run.run.impl)->is_program) {
+        add_option(&replay, "--node", r->run.run.impl->name);
+    } else {
+        add_option(&replay, "--machine", o->machine);
+        add_option(&replay, "--model", o->model);
+    }
     if (r->run.has_seed) text_add(&replay, " --seed %llu", (unsigned long long)r->run.run.seed);
+    if (o->has_checks) repro_add_checks(&o->campaign, &replay);
 }
 
 /* ---- the page ---- */

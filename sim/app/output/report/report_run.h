@@ -5,14 +5,17 @@
 
 #include "reports/about.h"
 #include "search/campaign/job.h"
+#include "search/triage/common_options.h"
 #include "search/triage/shrink_progress.h"
 
 struct report_run {
     struct shrink_input run;    /* The choices or the scenario. */
     const char *program, *file; /* For the replay command: both as they were typed. */
-    bool has_node, has_seed;    /* The node or the seed replaces that of a scenario. */
-    bool is_lenient; /* Statements that are impossible in the current state are skipped. */
-    bool may_shrink; /* An HTML report also shows the shrunk failure. */
+    const struct common_options
+        *options;            /* Those of `raftsim report`; NULL: a campaign writes it. */
+    bool has_node, has_seed; /* The node or the seed replaces that of a scenario. */
+    bool is_lenient;         /* Statements that are impossible in the current state are skipped. */
+    bool may_shrink;         /* An HTML report also shows the shrunk failure. */
     bool
         has_kept_page; /* Set if nothing was written, because the HTML report at the path has more runs. */
     /* Shared with the child that replays the run. An observer finds a scenario's current
