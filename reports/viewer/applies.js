@@ -5,14 +5,19 @@
 
 const VERDICTS = ['', 'duplicate command', 'its session has expired']; // By enum node_verdict.
 
-/** @typedef {{ row: number, index: number, command: string, skipped: string }} Apply */
+/**
+ * @typedef {{ row: number, index: number, command: string, skipped: string }} Apply
+ * The node has applied the indexes between `beforeGap` and `afterGap` in steps that the page omits.
+ * @typedef {{ entries: Map<number, Apply>, base: number, last: number, beforeGap: number, afterGap: number }} Applied
+ */
 
 class Applies {
   /**
    * @param {Columns} columns @param {Map<string, string>} names The names that a scenario gave its commands.
-   * @param {number} origin The index before the first entry of the nodes.
+   * @param {number} origin The index before the first entry of the nodes. @param {number} gapRow
    */
-  constructor(columns, names, origin) {
+  constructor(columns, names, origin, gapRow) {
+    this.gapRow = gapRow;
     this.names = names;
     this.rows = columns.changes('apply_row');
     this.kinds = columns.numbers('apply_kind');
@@ -24,6 +29,13 @@ class Applies {
     this.commands = Int32Array.from(this.kinds, kind => [1, 2].includes((kind >> 2) & 3) ? count++ : -1);
     this.loads = { rows: columns.changes('load_row'), nodes: columns.numbers('load_node'),
       indexes: columns.numbers('load_index').map(index => index && origin + index) };
+    /** @type {number[][]} By node: the rows in which it applies an entry, starts or restores a snapshot. */
+    this.changes = [];
+    this.rows.forEach((row, at) => (this.changes[this.kinds[at] >> 4] ??= []).push(row));
+    this.loads.rows.forEach((row, at) => (this.changes[this.loads.nodes[at] >> 1] ??= []).push(row));
+    this.changes.forEach(rows => rows.sort((a, b) => a - b));
+    /** @type {{ row: number, applied: Applied }[]} By node: the last result of since(). */
+    this.known = [];
   }
 
   /** @param {number} at @returns {Apply} */
@@ -44,6 +56,13 @@ class Applies {
    * @param {number} node @param {number} row
    */
   since(node, row) {
+    const changed = this.changes[node]?.[lastUpTo(this.changes[node], row)] ?? -1;
+    if (this.known[node]?.row !== changed) this.known[node] = { row: changed, applied: this.collect(node, row) };
+    return this.known[node].applied;
+  }
+
+  /** @param {number} node @param {number} row @returns {Applied} */
+  collect(node, row) {
     const { rows, nodes, indexes } = this.loads, restores = [];
     let start = 0;
     for (let at = lastUpTo(rows, row); at >= 0 && start === 0; at--) {
@@ -53,13 +72,15 @@ class Applies {
     /** @type {Map<number, Apply>} */
     const entries = new Map();
     const base = restores[0]?.index ?? 0;
-    let last = base;
+    let last = base, beforeGap = base, afterGap = Math.max(start, restores[0]?.row ?? 0) >= this.gapRow ? base : Infinity;
     for (let at = lastUpTo(this.rows, start - 1) + 1; this.rows[at] <= row; at++) {
       // A restore discards what the state machine had applied beyond the snapshot.
       if (this.kinds[at] >> 4 !== node || restores.some(restore => restore.row > this.rows[at] && restore.index < this.indexes[at])) continue;
       entries.set(this.indexes[at], this.get(at));
       last = Math.max(last, this.indexes[at]);
+      if (this.rows[at] < this.gapRow) beforeGap = last;
+      else afterGap = Math.min(afterGap, this.indexes[at]);
     }
-    return { entries, base, last };
+    return { entries, base, last, beforeGap, afterGap };
   }
 }

@@ -23,13 +23,16 @@ function pastOf(run, rows) {
 function turnsOf(run) {
   const told = run.about.scenario && run.about.role !== 'reference' ? commentsOf(run) : [];
   const turns = told.length > 0 && !run.isBad ? told : [...told.map(withoutSummary).filter(turn => turn.text), ...eventsOf(run)];
-  return [...turns, ...machineTurns(run)].sort((a, b) => a.above - b.above);
+  return [...turns, ...machineTurns(run)].map(turn => ({ end: turn.row, ...turn })).sort((a, b) => a.above - b.above);
 }
 
 // The clauses of sim/scenario/commenter.c.
 const SUMMARY_CLAUSES = ['(n\\d+ )+(leads term|commits up to|appl(y|ies) up to|compacts up to|restores the snapshot at) \\d+', 'n\\d+ steps down',
-  'n\\d+ \\w+ its log from \\d+ on', '(n\\d+ (loses|has lost its)|reported as durable,) .*', '\\.\\.\\.', '(after|includes|fails at) steps? \\d+(, \\d+)*'];
+  'n\\d+ \\w+ its log from \\d+ on', '(n\\d+ (loses|has lost its)|reported as durable,) .*', '\\.\\.\\.',
+  '(after|includes|(fails|breaks the rule|harm|stall) at) steps? \\d+(, \\d+)*'];
 const SUMMARY = new RegExp(`(^|; )((${SUMMARY_CLAUSES.join('|')})(, |; |$))+$`);
+
+const FAULT_LIST = /^(Faults in this scenario|The original run)\b/; // The shrinker writes this above the first statement.
 
 function withoutSummary(turn) { return { ...turn, text: turn.text.replace(SUMMARY, '') }; }
 
@@ -41,14 +44,16 @@ function splitScenario(run) {
 
 // A comment on lines of its own is shown above what the next line does; if the next line only looks at
 // the state, or the comment stands behind a statement, it is shown below what happened last. `above` is
-// the row that it is shown above.
+// the row that it is shown above. A comment above a paragraph describes all of its events, from `row` to `end`.
 function commentsOf(run) {
   const { lines } = splitScenario(run), turns = [];
   let block = [];
   const add = (line, text, isAbove) => {
     const next = run.line.findIndex(at => at >= line + (isAbove ? 0 : 1));
     const above = next < 0 ? run.count : next;
-    turns.push({ row: isAbove && above < run.count ? above : Math.max(0, above - 1), above, text, line });
+    const row = isAbove && above < run.count ? above : Math.max(0, above - 1);
+    const length = lines.slice(line).findIndex(other => /^\s*(#|$)/.test(other)), lastLine = length < 0 ? lines.length : line + length;
+    turns.push({ row, end: isAbove && !FAULT_LIST.test(text) ? Math.max(row, lastUpTo(run.line, lastLine)) : row, above, text, line });
   };
   lines.forEach((text, i) => {
     const line = text.trim(), hash = commentStart(line);
@@ -98,7 +103,7 @@ function eventsOf(run) {
 }
 
 function turnText(node, before, state) {
-  if (before.alive && !state.alive) return `n${node} goes down`;
+  if (before.alive && !state.alive) return state.roleText === 'panicked' ? null : `n${node} goes down`;
   if (!before.alive && state.alive) return `n${node} restarts${state.term ? ` in term ${state.term}` : ''}`;
   if (state.role === 3 && (before.role !== 3 || before.term !== state.term)) return state.term === 0 ? `n${node} leads` : `n${node} leads term ${state.term}`;
   if (before.role === 3 && state.role !== 3 && state.term !== 0) return `n${node} steps down`;

@@ -1,28 +1,34 @@
-// diagram.js - the picture: time goes down, each node has a lane, and each event a row with its words.
+// diagram.js - the picture: time goes down, each node has a lane (lanes.js), and each event a row with its words.
 // Only the rows that can be seen are drawn.
 
 const HEIGHTS = [3, 6, 12, 18, 24, 32, 44];
 const HEAD = 46, FOOT = 36, CAPTION_LINE = 19, CAPTION_PAD = 14;
 const FONT = 'ui-sans-serif, system-ui, sans-serif', MONO = 'ui-monospace, "DejaVu Sans Mono", monospace';
-const MAIN_ITEM = /^(becomes (leader|candidate)|commits|truncates|installs|answers|serves|n\d+ (loses|starts)|hands over|transfers leadership|switches to|compacts)/;
+const MAIN_ITEM = /^(becomes (leader|candidate)|commits|truncates|installs|answers|serves|n\d+ (loses|starts|leads|steps down|goes down|restarts|truncates)|panics|hands over|transfers leadership|switches to|compacts)/;
+const ONE_LINE_MIN = 360; // With less room for its text, a row has its event in one line and the effects in another.
+const BRACKETS_MAX = 3; // More of them would reach into the row above.
 const LONG = 2000; // Messages that travel for more rows are looked for one by one.
 
 class Diagram {
   // `onSelect` gets the row, or -1, and the node whose name was clicked, or 0.
   constructor(box, canvas, spacer, onSelect) {
-    Object.assign(this, { box, canvas, spacer, onSelect, zoom: 4, selected: 0, node: 0, label: '', isActive: true, past: null, hits: new Set() });
+    Object.assign(this, { box, canvas, spacer, onSelect, zoom: 4, selected: 0, node: 0, rowLines: 1, label: '', isActive: true, past: null, hits: new Set() });
     this.pen = canvas.getContext('2d');
     box.addEventListener('scroll', () => this.request());
-    new ResizeObserver(() => this.resize()).observe(box);
+    new ResizeObserver(() => {
+      const { width } = this;
+      this.resize();
+      if (this.run && this.width !== width) this.select(this.selected, true); // Its rows may have other heights now.
+    }).observe(box);
     canvas.addEventListener('click', event => {
       const y = event.offsetY - HEAD;
-      const node = Math.floor((event.offsetX - this.left) / this.lane) + 1;
-      if (y >= 0) this.onSelect(this.rowAt(y + this.box.scrollTop), 0);
-      else this.onSelect(-1, this.run.nodes.includes(node) ? node : 0);
+      if (y < 0) return this.onSelect(-1, this.lanes.nodeAt(event.offsetX));
+      const row = this.rowAt(y + this.box.scrollTop);
+      this.onSelect(this.foldAt(row)?.from ?? row, 0);
     });
   }
 
-  get height() { return HEIGHTS[this.zoom]; }
+  get height() { return HEIGHTS[this.zoom] + (HEIGHTS[this.zoom] >= 18 ? (this.rowLines - 1) * (DETAIL_LINE - 1) : 0); }
 
   // The diagram hides events so that the rows of `focus` fit on one screen (focus.js).
   show(run, turns, citations, focus) {
@@ -33,6 +39,8 @@ class Diagram {
     this.marks = marksOf(run, citations);
     this.cited = new Set(citations.flatMap(citation => highlightedMessages(run, citation)));
     this.focus = focus;
+    this.ranked = rankedNodes(run, citations);
+    this.selected = Math.min(this.selected, run.lastRow);
     this.groups = []; // Of each cut that has been drawn. A long run has too many cuts to group them all.
     this.repeats = foldsOf(run, turns);
     this.folds = [];
@@ -55,26 +63,45 @@ class Diagram {
     this.canvas.height = Math.round(this.visible * ratio);
     this.canvas.style.height = this.visible + 'px';
     this.pen.setTransform(ratio, 0, 0, ratio, 0, 0);
-    const nodes = this.run.about.nodes + (this.run.hasClients ? 1 : 0); // Clients share a lane.
-    this.left = 28 + 7 * Math.max(4, String(this.run.about.step).length); // Behind the numbers of steps.
-    this.lane = Math.max(26, Math.min(66, (this.width * 0.42) / nodes));
-    this.textLeft = this.left + this.lane * nodes + 14;
+    this.lanes = new Lanes(this.run, this.ranked, this.node, this.width, this.labelWidth());
+    this.lane = this.lanes.width;
+    this.textLeft = this.lanes.textLeft;
+    this.rowLines = this.width - this.textLeft < ONE_LINE_MIN ? 2 : 1;
     this.placeCaptions();
     this.request();
   }
+
+  // The width of the longest name or sign that a lane must hold.
+  labelWidth() {
+    const { pen, run } = this, term = Math.max(...run.nodes.map(node => run.state(node, run.lastRow).term));
+    pen.font = `600 13px ${FONT}`;
+    const name = pen.measureText(`n${run.about.nodes}`).width + 3;
+    pen.font = `600 11px ${FONT}`;
+    return Math.max(name, pen.measureText(run.about.hasRoles ? `C${term}` : run.about.isStore ? 'leader' : 'up').width + 9);
+  }
+
+  /** The followed node always has a lane. @param {number} node 0: none. */
+  follow(node) {
+    if (node === this.node) return;
+    this.node = node;
+    this.resize();
+  }
+
+  /** The height that the wrapped text of a marked row needs beyond the row. @param {number} row */
+  overhang(row) { return Math.max(0, (this.marks.get(row)?.lines?.length ?? 0) - this.rowLines) * DETAIL_LINE; }
 
   // Each caption takes room above its row, and so do the further lines of the marked row before it. `captions` are sorted by row.
   placeCaptions() {
     const captions = [];
     for (const [row, mark] of this.marks) {
       mark.lines = mark.isWhole && this.height >= 18 ? wholeLines(this, row) : undefined;
-      if (mark.lines) captions.push({ row, height: (mark.lines.length - 1) * DETAIL_LINE, above: row + 1 });
+      if (mark.lines) captions.push({ row, height: this.overhang(row), above: row + 1 });
     }
     if (this.height >= 18) for (const turn of this.turns) {
       if (turn.isPlain) continue;
       this.pen.font = `600 13px ${FONT}`;
       const lines = wrap(this.pen, turn.text, this.width - this.textLeft - 24);
-      captions.push({ row: turn.row, lines, height: lines.length * CAPTION_LINE + CAPTION_PAD, above: turn.above });
+      captions.push({ row: turn.row, end: turn.end, lines, height: lines.length * CAPTION_LINE + CAPTION_PAD, above: turn.above });
     }
     this.captions = captions.filter(caption => !this.foldAt(caption.row)).sort((a, b) => a.above - b.above);
     let extra = 0;
@@ -111,10 +138,10 @@ class Diagram {
     return low;
   }
 
-  x(node) { return this.left + (node - 0.5) * this.lane; }
+  x(node) { return this.lanes.x(node); }
 
-  // A fold opens when the reader goes into it.
-  select(row, isCentred) {
+  // A fold opens when the reader goes into it. `isStill`: the row is under the pointer, and must stay there.
+  select(row, isCentred, isStill = false) {
     this.selected = row;
     const fold = this.isActive && this.foldAt(row);
     if (fold) {
@@ -122,13 +149,20 @@ class Diagram {
       this.folds = [...this.folds.filter(other => other !== fold), ...inner.filter(({ from, to }) => from < to && (row < from || to < row))];
       this.placeCaptions();
     }
+    this.request();
+    if (isStill) return;
     const top = this.top(row), seen = this.visible - HEAD, now = this.box.scrollTop;
     const margin = Math.min(90, seen / 4);
     if (isCentred && this.focus.includes(row) && top >= this.total - seen) this.box.scrollTop = this.total;
     else if (isCentred && (top < now + margin || top > now + seen * 0.6)) this.box.scrollTop = top - seen * 0.25;
     else if (top < now + margin) this.box.scrollTop = top - margin;
     else if (top + this.height > now + seen - margin) this.box.scrollTop = top + this.height - seen + margin;
-    this.request();
+  }
+
+  /** Scrolls to the events from `from` to `to` with their caption, or to the last ones that fit. @param {number} from @param {number} to */
+  showRows(from, to) {
+    const top = from > 0 ? this.top(from - 1) : 0;
+    this.box.scrollTop = Math.max(top, this.top(to) + 2 * this.height - (this.visible - HEAD));
   }
 
   scale(change) {
@@ -202,9 +236,10 @@ class Diagram {
     pen.clip();
     pen.translate(0, HEAD - scroll);
     this.drawBands(first, last);
-    if (this.node > 0) this.drawFollowed(scroll, height);
+    if (run.nodes.includes(this.node)) this.drawFollowed(scroll, height);
     this.drawCuts(first, last);
-    for (const node of run.nodes) this.drawLane(node, first, last);
+    for (const node of this.lanes.shown) this.drawLane(node, first, last);
+    if (this.lanes.folded.length > 0) this.drawSharedLane(scroll, height);
     this.drawMessages(first, last);
     if (run.hasClients) this.drawOperations(first, last);
     for (const fold of this.folds) if (fold.from <= last && fold.to >= first) this.drawFold(fold);
@@ -223,7 +258,7 @@ class Diagram {
 
   band(row, colour) {
     this.pen.fillStyle = colour;
-    this.pen.fillRect(0, this.top(row), this.width, this.height + (this.foldAt(row) ? 0 : (this.marks.get(row)?.lines?.length ?? 1) - 1) * DETAIL_LINE);
+    this.pen.fillRect(0, this.top(row), this.width, this.height + (this.foldAt(row) ? 0 : this.overhang(row)));
   }
 
   drawBands(first, last) {
@@ -256,25 +291,44 @@ class Diagram {
       const top = this.middle(from), bottom = to < run.count ? this.middle(to) : this.total;
       pen.fillStyle = ink.cut;
       this.groups[i] ??= groupsOf(run, cut.sets);
-      for (const node of this.groups[i].apart) {
+      const { groups, apart, isClean } = this.groups[i], { shown, folded } = this.lanes;
+      const isSharedApart = folded.length > 0 && folded.every(node => apart.includes(node));
+      for (const node of [...shown.filter(own => apart.includes(own)), ...isSharedApart ? [folded[0]] : []])
         pen.fillRect(this.x(node) - this.lane / 2 + 2, top, this.lane - 4, bottom - top);
-      }
-      if (cut.from >= first && this.groups[i].isClean && this.height >= 12) this.drawBrackets(this.groups[i].groups, top);
+      if (cut.from >= first && isClean && this.height >= 12 && !this.foldAt(cut.from)) this.drawBrackets(groups, top);
     });
   }
 
+  // Groups that do not overlap share a level.
   drawBrackets(groups, top) {
-    const { pen, ink } = this;
+    const { pen, ink, lanes } = this, side = this.lane * 0.36, levels = [];
+    const spans = groups.map(group => group.filter(node => !lanes.isFolded(node)).map(node => this.x(node))).filter(xs => xs.length > 0);
+    for (const xs of spans.sort((a, b) => a[0] - b[0])) {
+      const level = levels.find(others => others.at(-1).at(-1) < xs[0]);
+      if (level) level.push(xs);
+      else levels.push([xs]);
+    }
+    if (levels.length > BRACKETS_MAX) return;
     pen.strokeStyle = ink.wrong;
     pen.lineWidth = 1.5;
-    groups.forEach((group, i) => {
-      const xs = group.map(node => this.x(node)), y = top - 3 - 4 * (groups.length - 1 - i), side = this.lane * 0.36;
-      line(pen, Math.min(...xs) - side, y, Math.max(...xs) + side, y);
+    levels.forEach((level, i) => level.forEach(xs => {
+      const y = top - 3 - 4 * i;
+      line(pen, xs[0] - side, y, xs.at(-1) + side, y);
       for (const x of xs) {
         line(pen, x - side, y, x - side, y + 4);
         line(pen, x + side, y, x + side, y + 4);
       }
-    });
+    }));
+  }
+
+  /** @param {number} top @param {number} height */
+  drawSharedLane(top, height) {
+    const { pen, ink } = this, x = this.x(this.lanes.folded[0]), bottom = Math.min(top + height, this.total);
+    pen.strokeStyle = ink.quiet;
+    pen.lineWidth = 1;
+    pen.globalAlpha = 0.4;
+    for (const offset of [-4, 0, 4]) line(pen, x + offset, top, x + offset, bottom);
+    pen.globalAlpha = 1;
   }
 
   // A joint configuration is hatched; a line beside the lane tells of a clock or a disk that is not as it should be.
@@ -314,11 +368,11 @@ class Diagram {
 
   drawLane(node, first, last) {
     const { rows } = this.run.cells[node];
-    let at = Math.max(0, lastUpTo(rows, first));
+    let at = Math.max(0, lastUpTo(rows, first - 1));
     for (; at < rows.length && rows[at] <= last; at++) {
       const from = Math.max(rows[at], first - 1), to = at + 1 < rows.length ? Math.min(rows[at + 1], last + 1) : last + 1;
       const top = from < first ? this.top(first) : this.middle(from);
-      const bottom = to > last ? this.top(last) + this.height + 60 : this.middle(to);
+      const bottom = to > last ? this.top(last) + this.height + this.overhang(last) + 60 : this.middle(to);
       const state = this.run.stateAt(node, at);
       this.drawTroubles(this.x(node), top, bottom, state);
       this.drawRole(this.x(node), top, bottom, state);
@@ -351,8 +405,10 @@ class Diagram {
     if (this.height < 6) return;
     const related = new Set(run.sent(this.selected));
     if (run.message[this.selected] >= 0) related.add(run.message[this.selected]);
-    const m = run.messages, isHidden = i => this.foldAt(m.row[i]) && (m.end[i] < 0 || this.foldAt(m.end[i]));
-    const found = this.messagesIn(Math.max(0, first - 1), last).filter(i => !this.cited.has(i) && !isHidden(i));
+    const m = run.messages, isHidden = i => this.foldAt(m.row[i]) && (fateOf(run, i).kind !== 'delivered' || this.foldAt(m.end[i]));
+    // Hundreds of packets may pass the screen on their way to or from the shared lane.
+    const isPassing = i => m.row[i] < first && m.end[i] > last && (this.lanes.isFolded(m.source[i]) || this.lanes.isFolded(m.target[i]));
+    const found = this.messagesIn(Math.max(0, first - 1), last).filter(i => !this.cited.has(i) && !isPassing(i) && !isHidden(i));
     for (const i of found) if (!related.has(i)) this.drawMessage(i, false);
     for (const i of found) if (related.has(i)) this.drawMessage(i, true);
     pen.globalAlpha = 1;
@@ -360,18 +416,19 @@ class Diagram {
   }
 
   drawMessage(i, isRelated) {
-    const { pen, run, ink } = this, m = run.messages, end = m.end[i];
-    const isLost = end < 0 ? false : run.isLost(end), isDim = this.past && !this.past[end < 0 ? m.row[i] : end];
+    const { pen, run, ink, lanes } = this, m = run.messages, { kind, row: end } = fateOf(run, i);
+    const foldedEnds = Number(lanes.isFolded(m.source[i])) + Number(lanes.isFolded(m.target[i]));
+    if (foldedEnds === 2) return;
+    const isLost = kind === 'dropped', isDim = this.past && !this.past[end < 0 ? m.row[i] : end];
     const from = this.x(m.source[i]), to = this.x(m.target[i]), side = Math.sign(to - from);
     const offset = m.isCopy[i] ? 3 : 0;
     const top = this.middle(m.origin[i]) + offset;
     const bottom = (end < 0 ? this.total : this.middle(end)) + offset;
-    pen.globalAlpha = isDim ? 0.12 : isRelated ? 1 : end < 0 ? 0.25 : 0.62;
+    pen.globalAlpha = isDim ? 0.12 : isRelated ? 1 : end < 0 || foldedEnds > 0 ? 0.25 : 0.62;
     pen.strokeStyle = pen.fillStyle = this.cited.has(i) ? ink.mark : isRelated ? ink.accent : isLost ? ink.wrong : ink.ink;
-    pen.lineWidth = isRelated ? 2.2 : 1;
+    pen.lineWidth = isRelated && (foldedEnds === 0 || this.cited.has(i)) ? 2.2 : 1;
     if (isLost || end < 0) {
-      const part = Math.min(0.45, (this.height * 1.1) / Math.max(1, bottom - top) + 0.12);
-      const x = from + (to - from) * 0.4, y = isLost ? top + (bottom - top) * part : top + this.height;
+      const x = from + (to - from) * 0.4, y = top + Math.min(this.height, (bottom - top) * 0.45);
       pen.setLineDash([4, 3]);
       line(pen, from + side * 5, top, x, y);
       pen.setLineDash([]);
@@ -389,18 +446,18 @@ class Diagram {
     pen.globalAlpha = this.past && !this.past[row] ? 0.25 : 1;
     if (this.height >= 12) {
       if (run.hasClients && node > 0) this.drawClient(row, node, y);
-      if (node > 0 && !run.isLost(row)) this.drawEvent(row, node, y);
+      if (node > 0 && !run.isLost(row)) this.lanes.isFolded(node) ? this.drawName(row, node, y) : this.drawEvent(row, node, y);
       if (row === 0 || run.step[row] !== run.step[row - 1] || row === this.selected) {
         pen.font = `11px ${MONO}`;
         pen.fillStyle = row === this.selected ? ink.accent : ink.quiet;
         pen.textAlign = 'right';
-        pen.fillText(run.step[row], this.left - 14, y + 4);
+        pen.fillText(run.step[row], this.lanes.stepRight, y + 4);
         pen.textAlign = 'left';
       }
     }
     const mark = this.marks.get(row);
     if (mark && this.height >= 12) drawMark(this, mark, y);
-    if (this.height >= 18 && this.notes.has(row)) drawNote(this, row, y);
+    if (this.height >= 18 && this.notes.has(row) && this.rowLines === 1) drawNote(this, row, y);
     if (this.height >= 18 && !mark?.lines) this.drawWords(row, y);
     pen.globalAlpha = 1;
   }
@@ -413,7 +470,7 @@ class Diagram {
     if (this.height < 12) return;
     pen.fillStyle = ink.quiet;
     pen.font = `italic 12px ${FONT}`;
-    pen.fillText('⋮', this.left - 22, this.middle(from) + 4);
+    pen.fillText('⋮', this.lanes.stepRight - 8, this.middle(from) + 4);
     pen.fillText(clip(pen, foldText(fold, this.turns), this.width - this.textLeft - 10), this.textLeft, this.middle(from) + 4);
   }
 
@@ -434,7 +491,7 @@ class Diagram {
     pen.setLineDash([]);
   }
 
-  clientX(column) { return this.x(this.run.about.nodes + 1) + (column - (INTERVAL_COLUMNS - 1) / 2) * Math.min(10, this.lane / 5); }
+  clientX(column) { return this.lanes.clientsX + (column - (INTERVAL_COLUMNS - 1) / 2) * this.lanes.clientsWidth / 5; }
 
   // The place of the operation that the row asks for, or answers.
   operationX(row) {
@@ -486,6 +543,12 @@ class Diagram {
     pen.fillText('✓' + now.commit, x + (isNew ? 15 : 8), y + 4);
   }
 
+  /** An event in the shared lane is marked with the name of its node. @param {number} row @param {number} node @param {number} y */
+  drawName(row, node, y) {
+    const { alive, role } = this.run.state(node, row);
+    this.drawSign(this.x(node), y, { alive, role, sign: `n${node}` }, `10px ${FONT}`);
+  }
+
   // The log now begins behind a snapshot.
   drawSnapshot(right, y, index) {
     const { pen, ink } = this, text = 'S' + index;
@@ -497,16 +560,16 @@ class Diagram {
     pen.fillText(text, right - width + 3, y + 3.5);
   }
 
-  drawSign(x, y, state) {
+  drawSign(x, y, state, font = `600 11px ${FONT}`) {
     const { pen, ink } = this, text = state.sign;
-    pen.font = `600 11px ${FONT}`;
+    pen.font = font;
     const width = Math.max(20, pen.measureText(text).width + 9), isLeader = state.role === 3 && state.alive;
     pen.beginPath();
     pen.roundRect(x - width / 2, y - 8, width, 16, state.role === 0 ? 8 : 3);
     pen.fillStyle = isLeader ? ink.accent : ink.paper;
     pen.fill();
     pen.lineWidth = 1.2;
-    pen.strokeStyle = state.role === 0 ? ink.quiet : ink.accent;
+    pen.strokeStyle = !state.alive ? ink.wrong : state.role === 0 ? ink.quiet : ink.accent;
     pen.stroke();
     pen.fillStyle = isLeader ? ink['on-accent'] : ink.ink;
     pen.textAlign = 'center';
@@ -514,23 +577,32 @@ class Diagram {
     pen.textAlign = 'left';
   }
 
+  /** The arrow of a row shows that it is a delivery, so a narrow diagram omits that word. @param {number} row @returns {string} */
+  labelOf(row) {
+    const label = withoutLongLists(this.run.label(row));
+    return this.width - this.textLeft < TEXT_AMPLE - 20 && !this.run.isLost(row) ? label.replace(/^deliver /, '') : label;
+  }
+
   // What happened in quiet letters, what it caused in plain ones, and the turns of the run in bold.
   drawWords(row, y) {
-    const { pen, run, ink } = this;
+    const { pen, ink } = this;
     const start = this.textLeft + (this.marks.has(row) ? BADGE : 0);
     const right = this.width - 10 - noteOf(this, row).size;
     pen.font = `12px ${MONO}`;
     pen.fillStyle = ink.quiet;
-    const items = drawnItems(this, row), share = items.length > 0 ? 0.62 : 1;
-    const words = clip(pen, run.label(row), (right - start) * share);
-    pen.fillText(words, start, y + 4);
-    let left = start + pen.measureText(words).width + 12;
+    const items = drawnItems(this, row), isStacked = this.rowLines > 1 && items.length > 0, shift = isStacked ? (DETAIL_LINE - 1) / 2 : 0;
+    // The effects take room from the details of a packet, but never from its link and its type.
+    const label = this.labelOf(row), essence = pen.measureText(/^.* -> \S+ (nth \d+ )?\S+ ?/.exec(label)?.[0] ?? '').width + 1;
+    const words = clip(pen, label, items.length > 0 && !isStacked ? Math.max((right - start) * 0.62, Math.min(essence, right - start)) : right - start);
+    pen.fillText(words, start, y + 4 - shift);
+    let left = isStacked ? start : start + pen.measureText(words).width + 12;
     for (const item of items) {
       if (right - left < 24) return;
       pen.fillStyle = item.startsWith('durable: ') ? ink.quiet : ink.ink;
-      pen.font = `${MAIN_ITEM.test(item) ? 650 : 400} 13px ${FONT}`;
-      const text = clip(pen, item, right - left);
-      pen.fillText(text, left, y + 4);
+      pen.font = itemFont(item);
+      const text = right - left < 60 && pen.measureText(item).width > right - left ? '…' : clip(pen, item, right - left);
+      pen.fillText(text, left, y + 4 + shift);
+      if (text !== item) return;
       left += pen.measureText(text).width + 12;
     }
   }
@@ -538,10 +610,12 @@ class Diagram {
   drawCaptions(first, last) {
     const { pen, ink } = this;
     for (const caption of this.captions) {
+      const isNow = caption.row <= this.selected && this.selected <= caption.end;
+      pen.fillStyle = ink.accent;
+      if (isNow && caption.above <= caption.end) pen.fillRect(this.textLeft - 8, this.top(caption.above) - 2, 3, this.top(caption.end) + this.height - this.top(caption.above));
       if (!caption.lines || caption.above < first || caption.above > last + 1) continue;
       const lowest = this.captions[lastUpTo(this.captionRows, caption.above)];
       const top = this.top(caption.above) - lowest.before - lowest.height + caption.before;
-      const isNow = caption.row === this.selected;
       pen.fillStyle = ink.caption;
       pen.beginPath();
       pen.roundRect(this.textLeft - 8, top + 4, this.width - this.textLeft, caption.height - 6, 4);
@@ -556,8 +630,11 @@ class Diagram {
     pen.fillStyle = ink.wrong;
     pen.fillRect(0, y, this.width, 2);
     pen.font = `600 13px ${FONT}`;
-    const { check, outcome, text, violation } = this.run.about;
-    pen.fillText(clip(pen, violation.harmStep ? violation.harm : `${check || outcome}: ${text}`, this.width - this.textLeft - 10), this.textLeft, y + 22);
+    const { check, outcome, text, violation } = this.run.about, left = this.rowLines > 1 ? 8 : this.textLeft;
+    pen.fillStyle = ink.paper;
+    pen.fillRect(0, y + 2, this.width, this.visible); // The lanes end here.
+    pen.fillStyle = ink.wrong;
+    pen.fillText(clip(pen, violation.harmStep ? violation.harm : `${check || outcome}: ${text}`, this.width - left - 10), left, y + 22);
   }
 
   // The names of the nodes, with their state at the selected row, stay above the lanes.
@@ -570,9 +647,9 @@ class Diagram {
     pen.fillStyle = ink.quiet;
     pen.font = `11px ${FONT}`;
     pen.textAlign = 'right';
-    pen.fillText('step', this.left - 14, 18);
+    pen.fillText('step', this.lanes.stepRight, 18);
     pen.textAlign = 'center';
-    for (const node of run.nodes) {
+    for (const node of this.lanes.shown) {
       const state = run.state(node, this.selected);
       pen.font = `600 13px ${FONT}`;
       pen.fillStyle = ink.ink;
@@ -580,15 +657,26 @@ class Diagram {
       pen.fillText('n' + node, this.x(node), 18);
       if (state.alive) this.drawSign(this.x(node), 33, state);
       else {
-        pen.fillStyle = ink.quiet;
+        pen.fillStyle = state.roleText === 'down' ? ink.quiet : ink.wrong;
         pen.font = `11px ${FONT}`;
-        pen.fillText('down', this.x(node), 36);
+        pen.fillText(state.roleText === 'down' ? 'down' : 'panic', this.x(node), 37, this.lane - 3);
       }
       pen.textAlign = 'center';
     }
     pen.fillStyle = ink.quiet;
     pen.font = `11px ${FONT}`;
-    if (run.hasClients) pen.fillText('clients', this.x(run.about.nodes + 1), 18);
+    const { folded, clientsX, clientsWidth } = this.lanes;
+    if (folded.length > 0) {
+      pen.fillText(`+${folded.length}`, this.x(folded[0]), 18);
+      pen.fillText('more', this.x(folded[0]), 37);
+    }
+    if (run.hasClients) {
+      pen.save();
+      pen.translate(clientsX, 18);
+      if (clientsWidth < LANE_USUAL) pen.transform(0, -1, 1, 0, 4, 5); // It reads upwards.
+      pen.fillText('clients', 0, 0);
+      pen.restore();
+    }
     pen.textAlign = 'left';
     pen.fillText('event and effects', this.textLeft, 18);
     if (!this.label) return;

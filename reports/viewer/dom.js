@@ -20,7 +20,7 @@ function jump(row, text) {
 }
 
 async function copyText(button, text) {
-  const before = button.textContent;
+  button.dataset.label ??= button.textContent; // After a second click, the button already says "Copied".
   try {
     await navigator.clipboard.writeText(text);
   } catch {
@@ -32,5 +32,5 @@ async function copyText(button, text) {
     area.remove();
   }
   button.textContent = 'Copied';
-  setTimeout(() => { button.textContent = before; }, 1200);
+  setTimeout(() => { button.textContent = button.dataset.label; }, 1200);
 }

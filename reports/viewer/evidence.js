@@ -27,6 +27,9 @@ function citedRow(run, { step, node, text }) {
 /** @param {Run} run */
 const isStall = run => run.about.check === 'progress';
 
+/** The run of an early warning continues past this row to its harm. @param {Run} run */
+const failureRow = run => run.about.violation.harmStep ? run.rowOfStep(run.about.violation.step) : run.lastRow;
+
 /**
  * Returns the evidence that has a step, in time order. A panic, a breach of contract and a failure without such evidence also
  * cite the last event. If the run continues past an early warning, that step and its harm follow.

@@ -1,4 +1,5 @@
-// gallery.js - searches the stories, and turns the light on and off. Without it the page is complete.
+/// <reference path="theme.js" />
+// gallery.js - searches the scenarios. Without it the page is complete.
 
 const byId = id => document.getElementById(id);
 const stories = [...document.querySelectorAll('ol li')].map(item =>
@@ -15,14 +16,7 @@ function search(query) {
   byId('hits').textContent = words.length > 0 ? `${count} found` : '';
 }
 
-function setTheme(isDark) {
-  document.documentElement.dataset.theme = isDark ? 'dark' : 'light';
-  byId('theme').textContent = isDark ? 'Light' : 'Dark';
-}
-
-setTheme(matchMedia('(prefers-color-scheme: dark)').matches);
-byId('theme').hidden = false;
-byId('theme').addEventListener('click', () => setTheme(document.documentElement.dataset.theme !== 'dark'));
+connectTheme();
 byId('query').addEventListener('input', event => search(event.target.value));
 byId('search').addEventListener('submit', event => {
   event.preventDefault();

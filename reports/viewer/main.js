@@ -2,20 +2,22 @@
 // address, so that a link leads back to it.
 
 // `diagram` shows the selected run. `beside` shows another one, or nothing; each click in it makes it the first.
-const page = { runs: [], original: null, run: null, turns: [], citations: [], parting: null, row: 0, node: 0, hits: [], query: '', diagram: null, beside: null };
+const page = { runs: [], original: null, run: null, turns: [], citations: [], parting: null, row: 0, node: 0, hits: [], query: '', diagram: null, beside: null,
+  logs: null, lastRows: new Map() }; // The row at which the reader has left each run.
 
 // ---- moving ----
 
-// `isJump`: the browser's back button returns from it.
-function selectRow(row, isJump = false) {
-  page.row = Math.max(0, Math.min(page.run.count - 1, row));
-  page.diagram.select(page.row, isJump);
+// `isJump`: the browser's back button returns from it. `isStill`: the reader has clicked the row, so the diagram does not move.
+function selectRow(row, isJump = false, isStill = false) {
+  page.row = Math.max(0, Math.min(page.run.lastRow, row));
+  page.lastRows.set(page.run, page.row);
+  page.diagram.select(page.row, isJump, isStill);
+  page.logs.select(page.row, page.node);
   showEvent(page.run, page.row, page.turns);
   showNodes(page.run, page.row, page.node);
-  showLogs(page.run, page.row);
-  showFlying(page.run, page.row, page.diagram);
+  showFlying(page.run, page.row);
   showScript(page.run, page.row);
-  showCommands(page.run, page.run.step[page.row]);
+  showCommands(page.run, page.run.step[page.row], page.original);
   showStory();
   byId('scrubber').value = page.row;
   byId('scrubber').setAttribute('aria-valuetext', `step ${page.run.step[page.row]}: ${page.run.words(page.row)}`);
@@ -24,10 +26,39 @@ function selectRow(row, isJump = false) {
   writeAddress(isJump);
 }
 
+// In a narrow window the panels are above and below the diagram, and the whole page scrolls.
+const isStacked = () => getComputedStyle(byId('inspector')).display === 'contents';
+
+// Scrolls a narrow window so that the diagram, the logs and the timeline are in view.
+function revealDiagram() {
+  const isInView = byId('bar').getBoundingClientRect().top >= 0 && byId('overview').getBoundingClientRect().bottom <= innerHeight;
+  if (isStacked() && !isInView) byId('bar').scrollIntoView();
+}
+
+// Selects a row for a key, a button or a click in the diagram. The side panel scrolls to the event, unless the explanation is about it.
+function goTo(row, isJump = false, isStill = false) {
+  selectRow(row, isJump, isStill);
+  if (!isStill) revealDiagram();
+  const isExplained = page.row === startRow() || page.citations.some(citation => citation.row === page.row), panel = byId('inspector');
+  const event = byId('event').getBoundingClientRect(), { top, bottom } = panel.getBoundingClientRect();
+  if (!isExplained && (event.top < top || event.bottom > bottom)) panel.scrollTop += event.top - top;
+}
+
+function goToFailure() {
+  goTo(page.run.lastRow, true);
+  if (page.run.isBad) byId('inspector').scrollTop = 0;
+}
+
 // The node that the reader follows: Shift and an arrow go to its next event. 0: that of the present event.
+function followNode(node) {
+  page.node = page.run.nodes.includes(node) ? node : 0;
+  page.diagram.follow(page.node);
+  page.beside.follow(page.node);
+}
+
 function selectNode(node) {
-  page.node = page.diagram.node = page.beside.node = page.run.nodes.includes(node) ? node : 0;
-  selectRow(page.row);
+  followNode(node);
+  selectRow(page.row, false, true);
 }
 
 // ---- two runs side by side ----
@@ -72,7 +103,7 @@ function enterBeside(row) {
   [page.diagram, page.beside] = [page.beside, page.diagram];
   page.diagram.isActive = true;
   selectRun(page.runs.indexOf(other), run);
-  selectRow(row, true);
+  goTo(row, true, true);
 }
 
 function selectRun(index, beside = null) {
@@ -95,13 +126,17 @@ function selectRun(index, beside = null) {
   showParting(page.run, reference, page.parting);
   showWhy(page.run, page.citations);
   showNotice(page.run);
+  page.logs.show(page.run, page.citations);
+  byId('inspector').scrollTop = 0;
   showBeside(partner);
   search(page.query);
 }
 
+// A run opens where the reader has left it, or else at the same point of the same scenario.
 function showRun(run) {
+  const same = run.about.scenario && run.about.scenario === page.run.about.scenario ? placeIn(page.run, page.row, run) : undefined;
   selectRun(page.runs.indexOf(run));
-  selectRow(startRow(), true);
+  goTo(page.lastRows.get(run) ?? same ?? startRow(), true);
 }
 
 // ---- the address ----
@@ -121,26 +156,24 @@ function writeAddress(isJump) {
 
 function readAddress() {
   const values = new URLSearchParams(location.hash.slice(1));
-  const index = Math.min(page.runs.length - 1, Number(values.get('run')) || 0);
+  const numberOf = name => /^n?\d+$/.test(values.get(name) ?? '') ? Number(values.get(name).replace('n', '')) : undefined;
+  const index = Math.min(page.runs.length - 1, numberOf('run') ?? 0);
   page.query = values.get('q') ?? '';
   byId('query').value = page.query;
   if (page.run !== page.runs[index]) selectRun(index);
   else search(page.query);
-  const beside = values.has('beside') ? page.runs[Number(values.get('beside'))] : null;
+  const beside = page.runs[numberOf('beside')] ?? null, step = numberOf('step');
   if (beside !== page.beside.run && beside !== page.run) showBeside(beside);
-  const node = Number((values.get('node') ?? '').replace(/^n/, ''));
-  page.node = page.diagram.node = page.beside.node = page.run.nodes.includes(node) ? node : 0;
-  const step = values.get('step');
-  selectRow(step === null ? startRow() : page.run.rowOfStep(Number(step)) - (Number(values.get('before')) || 0));
+  followNode(numberOf('node'));
+  if (step === undefined) selectRow(startRow());
+  else goTo(page.run.rowOfStep(step) - (numberOf('before') ?? 0));
   page.diagram.select(page.row, true); // High up, where also a small window shows it.
 }
 
 // A failure is shown where a correct node does otherwise, or where it breaks the rule, a stall at its repeating exchange, a story from its beginning.
 function startRow() {
   const exchange = isStall(page.run) ? page.citations.findLast(citation => citation.row >= 0) : undefined;
-  const { step, harmStep } = page.run.about.violation;
-  const failure = harmStep ? page.run.rowOfStep(step) : page.run.lastRow;
-  return page.parting?.row ?? exchange?.row ?? (page.run.isBad ? failure : 0);
+  return page.parting?.row ?? exchange?.row ?? (page.run.isBad ? failureRow(page.run) : 0);
 }
 
 // ---- what stands above ----
@@ -149,13 +182,14 @@ function startRow() {
 function headlineOf({ about, isBad }) {
   if (isBad) return about.text;
   if (about.role === 'reference') return 'The same scenario on the correct node, without the injected bug';
-  return about.role === 'rule' ? `Example of the rule: ${about.title}` : about.title;
+  return about.role === 'rule' ? `Example of the rule: ${about.title}` : about.title || about.file;
 }
 
 function showVerdict(run) {
   const { about, isBad } = run;
   byId('verdict').className = isBad ? 'bad' : 'good';
-  byId('outcome').textContent = about.check ? `${about.outcome.replace(/^violation |^stalled (?=progress)/, '')}${about.section ? ` (${about.section})` : ''}` : about.outcome;
+  const section = about.section && !(about.isStore && about.section === 'host.h') ? ` (${about.section})` : ''; // A server never sees host.h.
+  byId('outcome').textContent = about.check ? about.outcome.replace(/^violation |^stalled (?=progress)/, '') + section : about.outcome;
   const time = run.hasTime ? `, ${run.seconds(run.lastRow)} s` : '';
   byId('place').textContent = run.count === 0 ? '' :
     about.violation.harmStep ? `at step ${about.violation.step}` : `at step ${run.step[run.lastRow]}${time}`;
@@ -170,7 +204,7 @@ function showVerdict(run) {
   byId(about.cause ? 'rule-aside' : 'reason').append(byId('rule'));
   // A shrunk run may stem from another seed than the original one.
   const title = page.original.about.title.replace(/^A run of/, about.role === 'original' ? '$&' : 'First found in');
-  byId('origin').textContent = `${isBad && title !== about.text ? title + ' · ' : ''}${about.nodes} node${about.nodes === 1 ? '' : 's'} · ${about.node}${about.checkedLevel < LEVEL_NODE_H ? ` · level ${about.checkedLevel}` : ''} · build ${about.build}`;
+  byId('origin').textContent = `${isBad && title && title !== about.text ? title + ' · ' : ''}${about.nodes} node${about.nodes === 1 ? '' : 's'} · ${about.node}${about.checkedLevel < LEVEL_NODE_H ? ` · level ${about.checkedLevel}` : ''} · build ${about.build}`;
 }
 
 function showTimelineLabels(run) {
@@ -181,22 +215,13 @@ function showTimelineLabels(run) {
   byId('overview-last').textContent = `step ${run.step[run.lastRow]}`;
 }
 
-// The commands that run it again, and that print the events before the selected one.
-function showCommands(run, step) {
-  const isShown = Boolean(run.about.replay), replay = run.about.replay || (run.about.role === 'shrunk' && page.original.about.replay);
-  const commands = replay ? [['Replay', replay], ['Trace', `${replay} --trace --last 20${isShown ? ` --until ${step}` : ''}`]] : [];
-  byId('commands').hidden = !replay;
-  byId('commands').replaceChildren(make('h2', {}, isShown ? 'Reproduce' : 'Reproduce the original run'), ...commands.map(([name, text]) => {
-    const button = make('button', { type: 'button', 'aria-label': `Copy: ${name}`, onclick: () => copyText(button, text) }, 'Copy');
-    return make('div', { class: 'command' }, make('span', {}, name), make('code', {}, text), button);
-  }));
-}
-
 function showNotice(run) {
   const notes = [], { gapRow, isCut } = run.about;
   if (gapRow > 0) notes.push(`Steps ${run.step[gapRow - 1] + 1} to ${run.step[gapRow] - 1} of this long run are omitted. Use replay --trace to see them.`);
   if (isCut) notes.push('This run is too long for a report, so its end is incomplete. Use replay --trace to see all of it.');
-  byId('remark').textContent = splitScenario(run).remark ?? '';
+  // The shrinker's note on its starting point names seeds and searches that the report does not show.
+  byId('remark').textContent = splitScenario(run).remark.replace(/Shrunk from [^.]*\./, run === page.original ? '' :
+    'This scenario was shrunk from another run with the same finding, so its events differ from those of the original run.').trim();
   byId('notice').hidden = notes.length === 0;
   byId('notice').textContent = notes.join(' ');
 }
@@ -206,10 +231,13 @@ function showStory() {
   byId('story-count').textContent = `note ${at} of ${page.turns.length}`;
 }
 
+// A note describes the state after its last event, so the reader stops there.
 function moveStory(direction) {
-  const rows = [...new Set(page.turns.map(turn => turn.row))];
-  const next = direction > 0 ? rows.find(row => row > page.row) : rows.filter(row => row < page.row).pop();
-  if (next !== undefined) selectRow(next, true);
+  const turns = page.turns.toSorted((a, b) => a.end - b.end);
+  const next = direction > 0 ? turns.find(turn => turn.end > page.row) : turns.findLast(turn => turn.end < page.row);
+  if (!next) return;
+  goTo(next.end, true);
+  if (next.end > next.row) page.diagram.showRows(next.row, next.end);
 }
 
 function showPast() {
@@ -225,7 +253,7 @@ const FAULT_QUERY = 'fault:any';
 
 function search(query) {
   page.query = query;
-  page.hits = findRows(page.run, query);
+  page.hits = findRows(page.run, page.turns, query);
   page.diagram.hits = new Set(page.hits);
   byId('faults').setAttribute('aria-pressed', String(query === FAULT_QUERY));
   byId('hits').textContent = query ? `${page.hits.length} found: ${explainQuery(query)}` : '';
@@ -235,7 +263,7 @@ function search(query) {
 function moveHit(direction) {
   const next = direction > 0 ? page.hits.find(row => row > page.row) : page.hits.filter(row => row < page.row).pop();
   const row = next ?? page.hits[direction > 0 ? 0 : page.hits.length - 1];
-  if (row !== undefined) selectRow(row, true);
+  if (row !== undefined) goTo(row, true);
 }
 
 // ---- keys and buttons ----
@@ -250,27 +278,27 @@ function toggleFaults() {
 
 function moveRow(direction, isSameNode) {
   const node = isSameNode && page.node || page.run.node[page.row];
-  if (!isSameNode || node === 0) selectRow(page.row + direction);
+  if (!isSameNode || node === 0) goTo(page.row + direction);
   else {
     const row = page.run.neighbour(page.row, node, direction);
-    if (row >= 0) selectRow(row);
+    if (row >= 0) goTo(row);
   }
 }
 
 function askStep() {
-  const step = prompt('Go to step');
-  if (step) selectRow(page.run.rowOfStep(Number(step)), true);
+  const step = /\d+/.exec(prompt('Go to step')?.replaceAll(',', '') ?? '')?.[0];
+  if (step) goTo(page.run.rowOfStep(Number(step)), true);
 }
 
 const KEYS = {
   ArrowDown: event => moveRow(1, event.shiftKey), ArrowRight: event => moveRow(1, event.shiftKey),
   ArrowUp: event => moveRow(-1, event.shiftKey), ArrowLeft: event => moveRow(-1, event.shiftKey),
-  PageDown: () => selectRow(page.row + 20), PageUp: () => selectRow(page.row - 20),
-  Home: () => selectRow(0, true), End: () => selectRow(page.run.lastRow, true),
-  v: () => selectRow(page.run.lastRow, true),
+  PageDown: () => goTo(page.row + 20), PageUp: () => goTo(page.row - 20),
+  Home: () => goTo(0, true), End: () => goTo(page.run.lastRow, true),
+  v: goToFailure,
   s: () => moveStory(1), S: () => moveStory(-1),
   n: () => moveHit(1), N: () => moveHit(-1),
-  c: () => { const row = page.run.cause(page.row); if (row >= 0) selectRow(row, true); },
+  c: () => { const row = page.run.cause(page.row); if (row >= 0) goTo(row, true); },
   g: askStep,
   f: toggleFaults,
   b: () => byId('pair').click(),
@@ -289,20 +317,10 @@ function onKey(event) {
   if (isTyping && event.key === 'Escape') event.target.blur();
   if (isTyping || !key || event.ctrlKey || event.metaKey || event.altKey || byId('help').open) return;
   if (isIn('input[type=range]') && event.key.startsWith('Arrow') && !event.shiftKey) return;
+  if (isIn('#logs-slider') && ['Home', 'End', 'PageUp', 'PageDown'].includes(event.key)) return;
+  if (isStacked() && event.key.startsWith('Page') && !isIn('#diagram, #beside')) return;
   event.preventDefault();
   key(event);
-}
-
-function setTheme(theme) {
-  document.documentElement.dataset.theme = theme;
-  byId('theme').textContent = theme === 'dark' ? 'Light' : 'Dark';
-  page.diagram?.request();
-  page.beside?.request();
-}
-
-function isDark() {
-  const { theme } = document.documentElement.dataset;
-  return theme ? theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
 }
 
 function connect() {
@@ -315,16 +333,15 @@ function connect() {
   on('story-next', KEYS.s);
   on('story-back', KEYS.S);
   on('help-open', KEYS['?']);
-  on('theme', () => setTheme(isDark() ? 'light' : 'dark'));
   on('faults', toggleFaults);
   on('pair', () => {
     showBeside(page.beside.run ? null : partnerOf(page.run));
     selectRow(page.row, true);
   });
-  byId('scrubber').addEventListener('click', event => selectRow(Number(event.target.value), true));
+  byId('scrubber').addEventListener('click', event => goTo(Number(event.target.value), true));
   on('copy-link', () => copyText(byId('copy-link'), location.href));
   byId('past').addEventListener('change', showPast);
-  byId('scrubber').addEventListener('input', event => selectRow(Number(event.target.value)));
+  byId('scrubber').addEventListener('input', event => goTo(Number(event.target.value)));
   byId('query').addEventListener('input', event => search(event.target.value));
   byId('search').addEventListener('submit', event => {
     event.preventDefault();
@@ -333,7 +350,10 @@ function connect() {
   document.addEventListener('click', event => {
     const section = event.target.closest?.('section');
     const row = event.target.closest?.('[data-row]')?.dataset.row;
-    if (row !== undefined) selectRow(Number(row), true);
+    if (row !== undefined) {
+      selectRow(Number(row), true);
+      revealDiagram();
+    }
     const node = Number(event.target.closest?.('[data-node]')?.dataset.node);
     if (node) selectNode(node === page.node ? 0 : node);
     // The panel has been written anew: the keyboard goes on from the same place.
@@ -341,16 +361,19 @@ function connect() {
   });
   document.addEventListener('keydown', onKey);
   window.addEventListener('popstate', readAddress);
-  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => page.diagram.request());
+  history.scrollRestoration = 'manual';
+  connectTheme(() => [page.diagram, page.beside].forEach(diagram => diagram.request()));
   matchMedia('print').addEventListener('change', () => page.diagram.draw()); // Paper has the light colours.
 }
 
 const LEGEND = ['filled circle with a number: a step that the failure cites; empty circle: its packet is sent or delivered',
   'thick lane: leader (L3: leader of term 3)', 'dashed lane: candidate (C) or pre-candidate (P)',
-  'thin lane: follower (F); dotted lane: the node is down', 'dashed arrow: a message from an older term than its receiver is in', 'line that ends in ✕: a lost message',
+  'thin lane: follower (F); dotted lane: the node is down', 'dashed arrow: a message from an older term than its receiver is in', 'line that ends in ✕: a dropped packet; faint stub: still in flight at the end',
+  'lane "+12 more": all nodes that have no room for a lane; click one in the table Nodes to give it its own',
   '✓3: the commit index advances to 3', 'shaded lane: partitioned from the largest group; brackets join nodes that can reach each other',
   'S4: the log is compacted into a snapshot up to entry 4', 'hatched lane: a joint configuration, which needs two majorities',
-  'line in the clients lane: from a request to its reply; dashed if there was no reply', '2/5: the entry of term 2 at index 5'];
+  'line in the clients lane: from a request to its reply; dashed if there was no reply', '2/5: the entry of term 2 at index 5',
+  'box in the logs: the term and the command of an entry. Below level 2, the table has the commands that each node has applied since its last start'];
 
 async function start() {
   const abouts = JSON.parse(byId('about').textContent), bytes = await unpackColumns(byId('columns').textContent);
@@ -369,18 +392,17 @@ async function start() {
   const [first, second] = ['diagram', 'beside'].map(id => {
     const box = byId(id), diagram = new Diagram(box, box.querySelector('canvas'), box.querySelector('div'), (row, node) => {
       if (diagram !== page.diagram) enterBeside(Math.max(0, row));
-      else if (row >= 0) selectRow(row, true);
+      else if (row >= 0) goTo(row, true, true);
       else selectNode(node === page.node ? 0 : node);
     });
     diagram.onDraw = (from, to) => diagram === page.diagram && drawMinimap(byId('minimap'), page.run, page.turns, page.citations, [from, to], page.row);
     return diagram;
   });
-  Object.assign(page, { diagram: first, beside: second });
+  Object.assign(page, { diagram: first, beside: second, logs: new LogTable() });
   byId('pair').hidden = page.runs.length < 2;
   byId('runs').hidden = page.runs.length < 2;
   byId('runs').replaceChildren(...page.runs.map(run => make('button', { type: 'button', onclick: () => showRun(run) }, `${run.about.label}`, make('small', {}, ` ${run.step[run.lastRow]} step${run.step[run.lastRow] === 1 ? '' : 's'}`))));
   byId('legend').replaceChildren(...LEGEND.map(text => make('li', {}, text)));
-  setTheme(isDark() ? 'dark' : 'light');
   connect();
   readAddress();
 }

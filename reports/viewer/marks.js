@@ -6,7 +6,7 @@
 
 const BADGE = 20; // The width of a number, with the space after it.
 const NOTE_FONT = `600 12px ${FONT}`;
-const DETAIL_LINE = 17, DETAIL_LINES_MAX = 4;
+const DETAIL_LINE = 17, DETAIL_LINES_MAX = 4; // The maximum is for each line of a row.
 
 /**
  * `isWhole`: the text of the row is wrapped instead of cut off, because a packet's label often shows the bug.
@@ -32,10 +32,13 @@ function marksOf(run, citations) {
  * @param {Diagram} diagram @param {number} row
  */
 function wholeLines(diagram, row) {
-  const { pen, run, width, textLeft } = diagram, note = noteOf(diagram, row).size;
+  const { pen, width, textLeft } = diagram, linesMax = DETAIL_LINES_MAX * diagram.rowLines, note = noteOf(diagram, row).size;
   const left = BADGE, right = width - 10 - textLeft;
-  const words = run.label(row).split(' ').map((/** @type {string} */ text) => ({ text, font: `12px ${MONO}`, gap: 7 }));
-  const items = drawnItems(diagram, row).map(text => ({ text, font: `${MAIN_ITEM.test(text) ? 650 : 400} 13px ${FONT}`, gap: 12 }));
+  const words = diagram.labelOf(row).split(' ').map((/** @type {string} */ text) => ({ text, font: `12px ${MONO}`, gap: 7 }));
+  const items = drawnItems(diagram, row).flatMap(item => {
+    const font = pen.font = itemFont(item);
+    return wrap(pen, item, right - left).map(text => ({ text, font, gap: 12 }));
+  });
   /** @type {Piece[][]} */
   const lines = [[]];
   let x = left;
@@ -50,16 +53,16 @@ function wholeLines(diagram, row) {
     lines[lines.length - 1].push({ text: fitted, font, x });
     x += size;
   }
-  if (lines.length > DETAIL_LINES_MAX) lines[DETAIL_LINES_MAX - 1].push({ text: '…', font: `13px ${FONT}`, x: right });
-  return lines.slice(0, DETAIL_LINES_MAX);
+  if (lines.length > linesMax) lines[linesMax - 1].push({ text: '…', font: `13px ${FONT}`, x: right - 4 });
+  return lines.slice(0, linesMax);
 }
 
 /**
  * Draws the number of a marked row, and its text if that is wrapped.
  * @param {Diagram} diagram @param {Mark} mark @param {number} y
  */
-function drawMark({ pen, ink, textLeft }, mark, y) {
-  const x = textLeft + 6, number = String(mark.number);
+function drawMark({ pen, ink, textLeft, rowLines }, mark, y) {
+  const x = textLeft + 6, number = String(mark.number), top = rowLines > 1 && mark.lines?.length > 1 ? y - DETAIL_LINE / 2 : y;
   pen.fillStyle = mark.isCited ? ink.mark : ink.paper;
   pen.strokeStyle = ink.mark;
   pen.lineWidth = 1.2;
@@ -72,17 +75,17 @@ function drawMark({ pen, ink, textLeft }, mark, y) {
   mark.lines?.forEach((pieces, i) => {
     for (const piece of pieces) {
       pen.font = piece.font;
-      pen.fillText(piece.text, textLeft + piece.x, y + 4 + i * DETAIL_LINE);
+      pen.fillText(piece.text, textLeft + piece.x, top + 4 + i * DETAIL_LINE);
     }
   });
 }
 
 /**
- * Returns the notes of the row as one text, with the room that it takes at the right end.
+ * Returns the notes of the row as one text, with the room that it takes at the right end. A narrow diagram has no such room.
  * @param {Diagram} diagram @param {number} row
  */
-function noteOf({ pen, notes, width, textLeft }, row) {
-  if (!notes.has(row)) return { text: '', size: 0 };
+function noteOf({ pen, notes, width, textLeft, rowLines }, row) {
+  if (!notes.has(row) || rowLines > 1) return { text: '', size: 0 };
   pen.font = NOTE_FONT;
   const text = clip(pen, notes.get(row).join(', '), (width - textLeft) / 2);
   return { text, size: pen.measureText(text).width + 18 };
@@ -101,11 +104,26 @@ function drawNote(diagram, row, y) {
 
 /**
  * Returns the effects of the row, without one that its note repeats. The numbers of a node's syncs would displace what Raft does, so
- * only a row that is wrapped has them, and the inspector.
+ * only a row that is wrapped has them, and the inspector. In a narrow diagram, the notes come first.
  * @param {Diagram} diagram @param {number} row @returns {string[]}
  */
-function drawnItems({ run, notes, marks }, row) {
+function drawnItems({ run, notes, marks, rowLines }, row) {
   const isRepeated = (/** @type {string} */ item) => notes.has(row) && /^(becomes leader|truncates from) /.test(item);
   const isFolded = (/** @type {string} */ item) => !marks.get(row)?.isWhole && /^(begins|durable:) sync /.test(item);
-  return run.items(row).filter((/** @type {string} */ item) => !isRepeated(item) && !isFolded(item));
+  const items = run.items(row).filter((/** @type {string} */ item) => !isRepeated(item) && !isFolded(item)).map(withoutLongLists);
+  return rowLines > 1 ? [...notes.get(row) ?? [], ...items] : items;
 }
+
+/**
+ * The names of a whole cluster would displace the rest of a row, so the diagram counts them. The inspector lists them.
+ * @param {string} text
+ */
+function withoutLongLists(text) {
+  return text.replace(/\bn\d+( \(cut\))?( n\d+( \(cut\))?){5,}/g, list => {
+    const cut = list.split('(cut)').length - 1;
+    return `${list.match(/n\d+/g).length} nodes${cut > 0 ? ` (${cut} cut)` : ''}`;
+  });
+}
+
+/** @param {string} item */
+const itemFont = item => `${MAIN_ITEM.test(item) ? 650 : 400} 13px ${FONT}`;

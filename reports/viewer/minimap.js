@@ -37,11 +37,11 @@ function drawStrips(run, turns, width, height, ratio, colour, key) {
 
 // One pixel column after the other shows the last state within it.
 function drawStrip(pen, run, node, top, height, width, colour) {
-  const { rows } = run.cells[node], size = Math.max(1.5, height - 2);
+  const { rows } = run.cells[node], size = Math.max(2, height - 2);
   const colours = { leader: colour('accent'), other: colour('line'), candidate: colour('quiet') };
   let at = -1, from = 0, last = '';
   const flush = to => {
-    if (last && to > from) {
+    if (last && to > from && (last !== 'other' || height >= 2)) { // Denser lines of followers would hide the leaders.
       const part = last === 'leader' ? size : last === 'candidate' ? size * 0.7 : 1;
       pen.fillStyle = colours[last];
       pen.fillRect(from, top + (size - part) / 2, to - from, part);

@@ -47,10 +47,11 @@ class Run {
     this.readLogs(columns, names);
     this.readProgress(columns);
     this.readCuts(columns);
-    this.applies = new Applies(columns, names, this.origin);
+    this.applies = new Applies(columns, names, this.origin, about.gapRow);
     this.loads = this.applies.loads;
     this.printed = { rows: columns.changes('printed_row'), lines: columns.lines('printed_text') };
     this.nodes = Array.from({ length: about.nodes }, (_, i) => i + 1);
+    this.markPanic();
   }
 
   // ---- reading ----
@@ -76,7 +77,6 @@ class Run {
 
   readMessages(columns, phrases) {
     const ids = columns.changes('message_id'), links = columns.numbers('message_link');
-    const ended = columns.changes('row_message');
     const count = ids.length, rows = columns.changes('message_row');
     // The row in which the node sent the packet. A copy appears later, when the network doubles it.
     const origin = rows.slice();
@@ -96,13 +96,49 @@ class Run {
       const id = originals[next++], original = lastUpTo(ids, id);
       if (ids[original] === id) origin[i] = origin[original];
     }
+    this.readEnds(columns, ids);
+  }
+
+  /**
+   * A packet ends in the row that names it, in a `drop all`, or in a step that the page omits. For those, `end` is the first row after the gap.
+   * @param {Columns} columns @param {Float64Array} ids
+   */
+  readEnds(columns, ids) {
+    const m = this.messages, ended = columns.changes('row_message'), omitted = columns.numbers('omitted_message'), ends = columns.numbers('omitted_end');
     this.message = new Int32Array(this.count).fill(-1);
+    /** @type {Map<number, { step: number, isDelivered: boolean }>} */
+    this.omittedEnds = new Map();
+    let oldest = 0; // All packets before this one have ended.
+    const flyingBefore = (/** @type {number} */ row) => {
+      const flying = [];
+      for (; oldest < m.count && m.row[oldest] < row; oldest++) if (m.end[oldest] < 0) flying.push(oldest);
+      return flying;
+    };
     for (let row = 0, next = 0; row < this.count; row++) {
+      if (row === this.about.gapRow) omitted.forEach((id, at) => {
+        for (const i of id > 0 ? [id - 1] : flyingBefore(row)) {
+          m.end[i] = row;
+          this.omittedEnds.set(i, { step: Math.floor(ends[at] / 2), isDelivered: ends[at] % 2 === 1 });
+        }
+      });
+      if (this.action.startsWith(row, 'drop all')) for (const i of flyingBefore(row)) m.end[i] = row;
       if (this.kind[row] !== ARRIVED && this.kind[row] < LOST) continue;
       const id = ended[next++], index = ids[id - 1] === id ? id - 1 : lastUpTo(ids, id);
       if (ids[index] !== id) continue; // It was sent in steps that the page leaves out.
       this.message[row] = index;
-      this.messages.end[index] = row;
+      m.end[index] = row;
+    }
+  }
+
+  // A panic ends the run before the simulator takes the node down, so the columns still have it as up.
+  markPanic() {
+    for (let row = this.lastRow; row >= 0 && this.step[row] === this.step[this.lastRow]; row--) {
+      const node = this.node[row];
+      if (node === 0 || !splitItems(this.caused.get(row)).includes('panics')) continue;
+      const { rows, values } = this.cells[node], at = lastUpTo(rows, row);
+      rows.splice(at + 1, Infinity, row);
+      values.splice(at + 1, Infinity, values[at].map((value, i) => ['alive', 'role'].includes(this.about.fields[i]) ? 0 : value));
+      this.cells[node].panicAt = at + 1;
     }
   }
 
@@ -110,7 +146,7 @@ class Run {
     const rows = columns.changes('cell_row'), nodes = columns.numbers('cell_node');
     const sets = columns.numbers('cell_fields'), values = columns.words('cell_values');
     const fields = this.about.fields, zeros = fields.map(field => ['voters', 'outgoing', 'learners'].includes(field) ? 0n : 0);
-    this.cells = Array.from({ length: this.about.nodes + 1 }, () => ({ rows: [], values: [] }));
+    this.cells = Array.from({ length: this.about.nodes + 1 }, () => ({ rows: [], values: [], panicAt: -1, knownAt: -1, known: null }));
     const now = this.cells.map(() => zeros.slice());
     let at = 0;
     for (let i = 0; i < rows.length; i++) {
@@ -137,6 +173,7 @@ class Run {
     const types = columns.numbers('entry_type'), terms = columns.changes('entry_term');
     const a = columns.wordChanges('entry_a'), b = columns.wordChanges('entry_b');
     this.logs = Array.from({ length: this.about.nodes + 1 }, () => []);
+    this.longestEntry = 0; // In letters, with its term. Configurations do not count.
     let entry = 0, extra = 0;
     for (let i = 0; i < rows.length; i++) {
       const entries = [];
@@ -147,10 +184,13 @@ class Run {
           e.text = types[entry] === 3 ? membersText(client, number)
             : names.get(client + '.' + number) ?? `c${client}.${number}`;
         }
+        if (types[entry] !== 3) this.longestEntry = Math.max(this.longestEntry, `${e.term} ${e.text}`.length);
         entries.push(e);
       }
       this.logs[nodes[i]].push({ row: rows[i], from: this.origin + from[i], entries });
     }
+    this.logRows = this.logs.map(changes => changes.map(change => change.row));
+    this.knownLogs = [];
   }
 
   // For each leader and peer the rows in which what it takes the peer to hold has changed.
@@ -195,15 +235,24 @@ class Run {
 
   /** @returns {any} */
   stateAt(node, at) {
-    const values = this.cells[node].values[at], state = {};
+    const cells = this.cells[node];
+    if (cells.knownAt === at) return cells.known;
+    const values = cells.values[at], state = cells.known = {};
+    cells.knownAt = at;
     this.about.fields.forEach((name, i) => { state[name] = values[i]; });
     for (const name of ['commit', 'last', 'applied', 'durable', 'snapshot']) state[name] &&= this.origin + state[name];
     state.letter = state.alive ? LETTERS[state.role] : '-';
     // At level 0, only a message shows the role, so a node that has just started has none.
     const hasRole = this.about.hasRoles && (this.about.level > 0 || state.term > 0);
-    state.roleText = !state.alive ? 'down' : hasRole || state.role === 3 ? ROLES[state.role] : 'up';
+    state.roleText = at === cells.panicAt ? 'panicked' : !state.alive ? 'down' : hasRole || state.role === 3 ? ROLES[state.role] : 'up';
     state.sign = hasRole ? state.letter + state.term : state.roleText;
     return state;
+  }
+
+  /** Returns the last row in which the state of the node changed while it led, or -1. @param {number} node */
+  lastLedRow(node) {
+    const { rows, values } = this.cells[node], role = this.about.fields.indexOf('role');
+    return rows[values.findLastIndex(cell => cell[role] === 3)] ?? -1;
   }
 
   /** The lines that the node has logged in the row. @param {number} row @returns {string[]} */
@@ -215,14 +264,17 @@ class Run {
     return at < 0 ? null : { match: known.match[at], next: known.next[at] };
   }
 
-  // The entries of the node's log after the row, by index; those in its snapshot are missing.
+  // The entries of the node's log after the row, by index; those in its snapshot are missing. Callers share the result.
   log(node, row) {
-    const state = this.state(node, row), entries = new Map();
-    const changes = this.logs[node];
+    const state = this.state(node, row), changes = this.logs[node], newest = lastUpTo(this.logRows[node], row);
+    const key = [newest, state.snapshot, state.last].join();
+    if (this.knownLogs[node]?.key === key) return this.knownLogs[node].entries;
+    const entries = new Map();
+    this.knownLogs[node] = { key, entries };
     let last = state.last;
-    for (let i = changes.length - 1; i >= 0 && last > state.snapshot; i--) {
+    for (let i = newest; i >= 0 && last > state.snapshot; i--) {
       const change = changes[i];
-      if (change.row > row || change.from > last) continue;
+      if (change.from > last) continue;
       for (let index = Math.max(change.from, state.snapshot + 1); index <= last; index++) {
         const entry = change.entries[index - change.from];
         if (entry) entries.set(index, entry);
@@ -331,11 +383,11 @@ class Run {
     const told = items.map(item => item.startsWith('serves the read ') && node > 0 ? `${item}: ${this.valueText(node, row)}` : item);
     for (const { index, skipped } of this.applies.inRow(row)) if (skipped) told.push(`skips entry ${index}: ${skipped}`);
     if (node === 0 || row === 0) return told;
-    const now = this.state(node, row), before = this.state(node, row - 1), members = configurationText(now);
+    const before = this.state(node, row - 1), now = this.state(node, row);
     const [, write, cause] = /^interrupt \S+ write (\d+) (\S+)/.exec(this.action.get(row)) ?? [];
     if (write && !now.alive) told.unshift(`n${node} starts, and ${cause === 'kill' ? 'is killed' : 'the power fails'} before it syncs write ${write}`);
     if (now.term === before.term && !now.vote && before.vote) told.push(`forgets its vote for n${before.vote}`);
-    if (members && configurationText(before) && members !== configurationText(before)) told.push(`switches to ${members}`);
+    if (now.voters && before.voters && ['voters', 'outgoing', 'learners'].some(set => now[set] !== before[set])) told.push(`switches to ${configurationText(now)}`);
     return told;
   }
 
@@ -407,6 +459,10 @@ class Run {
     return before;
   }
 }
+
+// "sends vote to n1 n2, applies 1" has two items.
+/** @param {string} text */
+function splitItems(text) { return text.split(/, (?!or )/); }
 
 function membersText(voters, outgoing) {
   const names = set => idsOf(set).map(id => 'n' + id).join(' ');

@@ -54,6 +54,6 @@ function showWhy(run, citations) {
   const cards = check.startsWith('machine-') ? [evidenceCard(run, citations), ...machineWhy(run, run.lastRow, violation.fields, violation.message), stack, logged]
     : [(waits || observed) && wideCard(waits ? 'What the cluster waits for' : 'Variant', observed, ...waits.trim().split('\n')), intervalsCard(run),
       evidenceCard(run, citations),
-      !isStall(run) && stack, comparisonCard(run, citations), lostWritesCard(run), logged, isStall(run) && stack];
+      !isStall(run) && stack, lostWritesCard(run), logged, isStall(run) && stack];
   byId('why').replaceChildren(...cards.filter(Boolean));
 }

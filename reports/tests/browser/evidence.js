@@ -2,36 +2,16 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { HEAD, recordDrawing, selectedStep, visibleText } from './screen.js';
 
 /**
- * @typedef {any} Page
- * @typedef {{ raftsim: string, root: string, work: string, open: (file: string, hash: string, options: object) => Promise<Page>,
- *   close: (page: Page, name: string) => Promise<void>, check: (isGood: boolean, what: string) => void,
- *   report: (file: string, ...options: string[]) => string }} Harness
- * @typedef {{ text: string, y: number, colour: string }} Drawn
+ * @typedef {import('./screen.js').Harness} Harness
+ * @typedef {import('./screen.js').Drawn} Drawn
  * @typedef {{ step: number | null, node: number | null, text: string }} Evidence
  */
 
 const SCREEN = { width: 1400, height: 900 };
-const HEAD = 46; // The names of the nodes cover the top of the diagram.
 const MARK = '#a84e00', ON_MARK = '#ffffff';
-
-// Runs in the page, and keeps the texts and the thick lines of the diagram's last frame.
-function recordDrawing() {
-  const pen = /** @type {any} */ (CanvasRenderingContext2D.prototype), drawn = { texts: /** @type {Drawn[]} */ ([]), lines: /** @type {Drawn[]} */ ([]) };
-  /** @param {string} name @param {(context: any, values: any[]) => void} record */
-  const watch = (name, record) => {
-    const original = pen[name];
-    pen[name] = function (/** @type {any[]} */ ...values) {
-      if (this.canvas.parentElement?.id === 'diagram') record(this, values);
-      return original.apply(this, values);
-    };
-  };
-  watch('clearRect', () => Object.assign(drawn, { texts: [], lines: [] }));
-  watch('fillText', (context, [text, , y]) => drawn.texts.push({ text: String(text), y: y + context.getTransform().f, colour: context.fillStyle }));
-  watch('moveTo', (context, [, y]) => context.lineWidth > 2 && drawn.lines.push({ text: '', y: y + context.getTransform().f, colour: context.strokeStyle }));
-  Object.assign(window, { drawn });
-}
 
 /** @param {Harness} harness @param {string} file @param {object} viewport */
 async function firstScreen(harness, file, viewport = SCREEN) {
@@ -48,17 +28,6 @@ async function firstScreen(harness, file, viewport = SCREEN) {
   };
   return { page, texts, rowOf, lines: drawn.lines.filter(({ colour }) => colour === MARK), cited: evidence.filter(item => item.step) };
 }
-
-/** @param {Page} page @param {string} selector @returns {Promise<string>} The text of the element, if all of it is on the screen. */
-function visibleText(page, selector) {
-  return page.evaluate((/** @type {string} */ wanted) => {
-    const element = /** @type {HTMLElement | null} */ (document.querySelector(wanted)), box = element?.getBoundingClientRect();
-    return element && box && box.bottom <= innerHeight && box.right <= innerWidth ? element.innerText : '';
-  }, selector);
-}
-
-/** @param {Page} page */
-const selectedStep = async page => Number(/Step (\d+)/.exec(await page.locator('#event h2').innerText())?.[1]);
 
 /** @param {Harness} harness @param {string} name @param {string} statements */
 function writeScenario({ work }, name, statements) {
@@ -102,10 +71,11 @@ async function readStaleCommit(harness, observed) {
   const { check } = harness, name = `a wrong commit, observing ${observed}`, hasLogs = ['log', 'all'].includes(observed);
   const file = writeScenario(harness, `stale-commit-${observed}`, `set observe ${observed}\n${STALE_COMMIT}`);
   const screen = await firstScreen(harness, harness.report(file, '--node', 'hosted:C12')), { page, texts } = screen;
-  const table = await visibleText(page, '#comparison'), difference = await visibleText(page, '#comparison .difference');
-  check((hasLogs ? /^2 ≠\s+1 "<b>old<\/b>".*\s2 no-op/s : /^2 ≠\s+"<b>old<\/b>"\s+no command/).test(difference), `${name} shows the first difference: ${difference}`);
-  check((hasLogs ? /^Logs.*n1.*n2.*\ncommit\s+2\s+3/s : /^Commands applied.*n1.*n2.*\napplied\s+2\s+3/s).test(table), `${name} shows both nodes`);
-  check(await page.locator('#why b:not(.badge)').count() === 0, `${name} keeps a command as text`);
+  const table = await visibleText(page, '#logs'), difference = (await page.locator('#logs-table .difference').allInnerTexts()).join();
+  check(difference.startsWith(hasLogs ? '2,1 "<b>old</b>",2 no-op' : '2,"<b>old</b>",no command'), `${name} shows the first difference: ${difference}`);
+  check((hasLogs ? /^Logs.*conflict at index 2.*n1.*n2/s : /^Applied commands.*conflict at index 2.*n1.*n2/s).test(table), `${name} shows both nodes`);
+  if (hasLogs) check(await page.locator('#logs-table tbody tr:first-child .committed').count() === 2, `${name} shows what n1 has committed`);
+  check(await page.locator('#viewer b', { hasText: /^old$/ }).count() === 0, `${name} keeps a command as text`);
   check(texts.some(({ text }) => /^\d+ events hidden/.test(text)), `${name} hides the events between the cited steps`);
   const last = /at step (\d+)/.exec(await visibleText(page, '#place'))?.[1];
   check((await visibleText(page, '#runs button')).endsWith(` ${last} steps`), `${name} counts steps in its tab`);
@@ -136,6 +106,7 @@ async function readPanic(harness) {
   harness.check(await selectedStep(page) - delivered > 2 && /from n1: append.*panics/s.test(await visibleText(page, '#evidence')), 'a panic names the packet that had waited');
   harness.check(/<img src=x> inner\(\)\nouter\(\)/.test(await visibleText(page, '#why .backtrace')), 'and shows its backtrace as text');
   harness.check(texts.some(({ text }) => text === 'panics'), 'and its effects');
+  harness.check(/^n2\s+panicked/m.test(await page.locator('#nodes').innerText()), 'and the node is no longer up');
   await harness.close(page, 'panic');
 }
 
@@ -161,7 +132,7 @@ async function readForgottenVote(harness) {
     harness.check(texts.some(({ text, y }) => text === action && y === badge?.y), `"n3 ${verb}" marks the ${action}`);
   }
   harness.check(/sync n3.*Caused by step \d+: deliver n2 -> n3 vote/s.test(await page.locator('#event').innerText()), 'a sync leads to the packet that began it');
-  harness.check(await page.locator('#comparison').count() === 0, 'a vote shows no logs');
+  harness.check(await page.locator('#logs-table .asked, #logs-table .difference').count() === 0, 'a vote marks no index of the logs');
   await harness.close(page, 'forgotten-vote');
 }
 
@@ -169,8 +140,8 @@ async function readForgottenVote(harness) {
 /** @param {Harness} harness */
 async function readDeletedEntry(harness) {
   const { page } = await firstScreen(harness, harness.report(join(harness.root, 'fuzz/mutants/scenarios/R01.scn'), '--node', 'hosted:R01'));
-  const table = await visibleText(page, '#comparison');
-  harness.check(/n2 after step \d+.*\n3 ≠[^\n]*"x=2"[^\n]*\t–/s.test(table), `a deleted entry is shown in the earlier log of its node: ${table}`);
+  const table = await visibleText(page, '#logs-table .earlier'), cells = await page.locator('#logs-table :is(.earlier, .earlier + tr) .difference').allInnerTexts();
+  harness.check(/^n2\s+after step \d+/.test(table) && /"x=2",$/.test(cells.join()), `a deleted entry is shown in the earlier log of its node: ${table}`);
   await page.locator('#evidence .packet', { hasText: 'a duplicate' }).locator('.jump').click();
   harness.check(/propose n1 "x=1"/.test(await page.locator('#event .words').innerText()), 'a duplicate leads to the sending of its original');
   await harness.close(page, 'deleted-entry');
@@ -191,7 +162,7 @@ async function readStall(harness) {
 async function readNotes(harness) {
   const file = join(harness.work, 'notes.scn'), original = writeScenario(harness, 'long-notes', `node hosted:C12\n${STALE_COMMIT}`);
   spawnSync(harness.raftsim, ['shrink', original, '-o', file]);
-  appendFileSync(file, '# Shrinking was cut short.\n');
+  appendFileSync(file, '# Shrunk from seed 11, in which this finding has a witness.\n# Shrinking was cut short.\n');
   const { page, texts } = await firstScreen(harness, harness.report(file), { width: 1400, height: 1600 });
   const notes = texts.filter(({ text }) => /leads term|steps down|(at|includes|after) step|[Ss]hrinking was/.test(text));
   const signOf = (/** @type {Drawn} */ note) => texts.find(({ text, y }) => y === note.y && /^[LF]\d$/.test(text))?.text;
@@ -218,9 +189,9 @@ async function readSyncs(harness) {
 async function readEarlierViolation(harness) {
   const file = writeScenario(harness, 'earlier', `${STALE_COMMIT}heartbeat n2\nsettle\nexpect violation election-safety\n`);
   const { page } = await firstScreen(harness, harness.report(file, '--node', 'hosted:C12'), { width: 600, height: 900 });
+  harness.check(await visibleText(page, '#evidence') !== '', 'a narrow window begins with the evidence');
   await page.keyboard.press('v');
   harness.check(/n2 -> n1 append/.test(await page.locator('#event .words').innerText()), 'a report ends at its violation');
-  harness.check(await visibleText(page, '#evidence') !== '', 'a narrow window begins with the evidence');
   await harness.close(page, 'narrow');
 }
 
@@ -266,6 +237,19 @@ async function readDeposedServer(harness) {
   await harness.close(page, 'deposed-server');
 }
 
+// The first node that starts an election raises an exception.
+/** @param {Harness} harness */
+async function readPanickedServer(harness) {
+  const project = join(harness.work, 'panicking'), source = join(project, 'server.py'), file = join(project, 'panic.scn');
+  execFileSync(harness.raftsim, ['new-node', 'server', project]);
+  writeFileSync(source, readFileSync(source, 'utf8').replace('self.begin_term(self.term + 1, self.name)', 'raise KeyError("term")'));
+  writeFileSync(file, 'cluster 3\nrun 3s\n');
+  const { page } = await firstScreen(harness, harness.report(file, '--node', join(project, 'sample.server')));
+  const [name] = /n\d/.exec(await visibleText(page, 'h1')), states = await page.locator('#nodes').innerText();
+  harness.check(new RegExp(`^${name}\\s+panicked`, 'm').test(states) && await visibleText(page, '#outcome') === 'panic', `a server that has panicked is not up: ${states}`);
+  await harness.close(page, 'panicked-server');
+}
+
 /** @param {Harness} harness */
 export async function readHostedFailures(harness) {
   for (const observed of ['calls', 'role', 'log', 'all']) await readStaleCommit(harness, observed);
@@ -273,5 +257,5 @@ export async function readHostedFailures(harness) {
     readLoggedStall])
     await read(harness);
   await readIntervals(harness);
-  if (process.arch === 'x64') await readDeposedServer(harness);
+  if (process.arch === 'x64') for (const read of [readDeposedServer, readPanickedServer]) await read(harness);
 }

@@ -7,6 +7,8 @@ import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readHostedFailures } from './evidence.js';
+import { readFates } from './fates.js';
+import { readLayouts } from './layout.js';
 
 const [raftsim, work] = process.argv.slice(2);
 const scenarios = resolve(dirname(fileURLToPath(import.meta.url)), '../../../scenarios');
@@ -161,6 +163,7 @@ async function useStory(file) {
   await page.keyboard.press('ArrowDown');
   check(await stepOf(page) === 2, 'an arrow goes on by one event');
   await page.keyboard.press('s');
+  await page.keyboard.press('s');
   const caption = await textOf(page, '#event .caption');
   check(caption.startsWith('(a) n1 leads term 2'), 's goes to the next comment of the scenario');
   const [step, address] = [await stepOf(page), page.url()];
@@ -304,8 +307,10 @@ async function fitSmallWindow(files) {
   await close(page, 'small-window');
 }
 
-async function readFacts(file, selector, expected, what) {
-  const page = await open(file), text = await textOf(page, selector);
+async function readFacts(file, selector, expected, what, key = '') {
+  const page = await open(file);
+  if (key) await page.keyboard.press(key);
+  const text = await textOf(page, selector);
   check(expected.test(text), `${what} ${text}`);
   await close(page, 'facts');
 }
@@ -496,7 +501,21 @@ async function openLong(run, steps) {
   check(size < 3 && opened < 15000, `${steps} steps fit into a page`);
   const notice = await page.locator('#notice').isVisible();
   check(notice === steps > 200000, notice ? 'it tells which steps it leaves out' : 'it leaves nothing out');
+  await page.keyboard.press('End');
+  const { gapRow } = JSON.parse(await page.locator('#about').textContent())[0];
+  const senders = await page.$$eval('#flying li > .jump', links => links.map(link => Number(link.dataset.row)));
+  check(senders.every(row => row >= gapRow), 'no packet that ends in omitted steps stays in flight');
   await close(page, `steps-${steps}`);
+}
+
+// Below level 2, an index without an apply has no command, unless it was applied in the omitted steps.
+async function readAcrossGap() {
+  const file = join(work, 'gap.scn');
+  writeFileSync(file, 'cluster 5\nset observe calls\nfaults loss 1%\nworkload rate 200/s clients 4\nrun 60s\n');
+  const page = await open(report(file, '--node', 'hosted:raft'));
+  await page.keyboard.press('End');
+  check(await page.locator('#notice').isVisible() && await page.locator('#logs-difference').isHidden(), 'omitted steps cause no conflict of the logs');
+  await close(page, 'gap');
 }
 
 const figure = join(scenarios, 'paper/figure-8.scn'), failure = failingRun('E08', '--nodes', '3..5', '--check', 'leader-completeness');
@@ -511,18 +530,21 @@ const twice = report(failingRun('CS01', '--nodes', '3'));
 await readFacts(twice, '#parting', /A correct n\d skips entry \d+: duplicate command/, 'a command that is executed twice');
 await readFacts(twice, '#nodes', /^.*sessions /m, 'the sessions that a node knows');
 await readFacts(report(failingRun('P03', '--nodes', '2', '--check', 'commit-quorum')), '#why', /^(?!.*could be elected without it)/s, 'both of two nodes have the entry');
-await readFacts(report(failingRun('C01')), '#why', /step \d+: .*Logs.*commit/s, 'a commit shows its step and the logs');
+await readFacts(report(failingRun('C01')), '#side', /step \d+: .*Logs after step.*committed/s, 'a commit shows its step and the logs');
 await readHarmlessCommit();
 const lostWrite = scenarioReport('lost', 'propose n1 "x=1"\ndeliver n1 -> n2 append\nheartbeat n1\ntimeout n3\nsettle\n',
   '--node', 'mutant:R01', '--check', 'state-machine-safety');
-await readFacts(lostWrite, '#why', /conflict at index 2.*A client got the reply to "x=1" at step \d+/s, 'a lost write is named');
+await readFacts(lostWrite, '#logs', /conflict at index 2.*A client got the reply to "x=1" at step \d+/s, 'a lost write is named', 'v');
 const killed = report(join(scenarios, '../fuzz/mutants/scenarios/ST09.scn'));
 await readFacts(killed, '#why', /Unsynced writes.*At step \d+, n3 loses data\/marks bytes/s, 'lost writes to files are named');
 await readFacts(killed, '#event', /n3 starts, and the power fails before it syncs write 2/, 'an interrupted start is explained');
 await readFacts(storeReport(), '#why', /Recovery of n\d.*The restart at step \d+ follows a power loss.* lost .*stock\.db/s, 'the lost writes of a store are named');
 const library = libraryReport();
 await readLibraryFailure(library);
-await readHostedFailures({ raftsim, root: dirname(scenarios), work, open, close, check, report });
+const harness = { raftsim, root: dirname(scenarios), work, open, close, check, report };
+await readHostedFailures(harness);
+await readLayouts(harness);
+await readFates(harness);
 machineReport('B02');
 const machines = [await readMachineFailure('install', /n3 installed the leader's snapshot of entry 2/,
     loadReport('install', 'isolate n3\n', 'heal\nheartbeat n1\nsettle\nheartbeat n1\nsettle\n')),
@@ -552,6 +574,7 @@ if (process.env.FULL) {
     await compareStates(run.replace(/.*\//, ''), run, opened, 0);
     await close(opened, 'states');
   }
+  await readAcrossGap();
   for (const steps of [100000, 1000000])
     await openLong(failingRun('T03', '--check', 'progress', '--steps', String(steps)), steps);
 }
