@@ -9,7 +9,8 @@ cd "$work"
 
 # capture NAME WIDTH,HEIGHT PAGE
 capture() {
-    chromium --headless --no-sandbox --disable-gpu --disable-background-networking --disable-component-update --hide-scrollbars \
+    chromium --headless --no-sandbox --disable-gpu --disable-quic --no-first-run --disable-background-networking \
+        --disable-component-update --disable-sync --hide-scrollbars \
         --user-data-dir="$work/profile" --virtual-time-budget=5000 --window-size="$2" --screenshot="$here/$1.png" "file://$work/$3"
 }
 
@@ -21,6 +22,17 @@ cc -shared -fPIC -Iinclude node.c -o libnode.so
 "$raftsim" run --node ./libnode.so --quiet || [ $? -eq 1 ]
 cd ..
 capture failure 1400,900 mine/raftsim-out/*.html
+
+# n12 commits a command that none of the other 62 nodes has.
+{
+    printf '%s\n' 'cluster 63' 'mode manual' 'timeout n12' settle
+    seq -f 'propose n12 "x=%g"' 10
+    printf '%s\n' settle 'isolate n12' 'propose n12 "old"' 'timeout n14' settle
+    seq -f 'propose n14 "y=%g"' 15
+    printf '%s\n' settle heal 'read n14 r1' 'deliver n14 -> n12 append'
+} >large.scn
+"$raftsim" report large.scn --node hosted:C12
+capture large-cluster 1400,900 large.html
 
 # The third run in the report of a mutant is that of the correct node.
 "$raftsim" run --node mutant:R01 --nodes 3 --profile crashy --check state-machine-safety --quiet || [ $? -eq 1 ]
