@@ -32,6 +32,9 @@ function entryBox(view, index, usual) {
     hasTerm && command && command !== entry.text ? make('small', { class: 'wrong' }, `but applied ${command}`) : null];
 }
 
+/** Without this note, a log that ends before the first column would look empty. @param {LogView} view */
+const endNote = ({ last }) => make('small', { class: 'quiet' }, last > 0 ? `ends at ${last}` : 'empty');
+
 /** @param {LogView[]} views @param {number} index */
 function usualEntry(views, index) {
   /** @type {{ entry: Entry, count: number }[]} */
@@ -117,14 +120,15 @@ class LogTable {
   }
 
   /**
-   * Of the shared rows, those that take the rarer side of the conflict come first, so that both sides are in view.
+   * Only the first shared rows are in view, so they are that of the event's node, and those on the rarer side of the conflict.
    * @param {LogView[]} now @param {LogView[]} earlier @param {number | undefined} conflict
    */
   rowsOf(now, earlier, conflict) {
     const own = now.length <= UNMERGED_MAX ? this.run.nodes : leadingNodes(this.ranked, this.followed, OWN_ROWS);
     const isOwn = (/** @type {LogView} */ view) => own.includes(view.nodes[0]) || earlier.some(then => then.nodes[0] === view.nodes[0]);
     const usual = usualEntry(now, conflict), isOdd = (/** @type {LogView} */ { entries }) => entries.has(conflict) && !isSameEntry(entries.get(conflict), usual);
-    const shared = mergeViews(now.filter(view => !isOwn(view))).sort((a, b) => Number(isOdd(b)) - Number(isOdd(a)));
+    const weight = (/** @type {LogView} */ view) => view.nodes.includes(this.run.node[this.row]) ? 2 : Number(isOdd(view));
+    const shared = mergeViews(now.filter(view => !isOwn(view))).sort((a, b) => weight(b) - weight(a));
     return [...[...earlier, ...now.filter(isOwn)].sort((a, b) => a.nodes[0] - b.nodes[0]), ...shared];
   }
 
@@ -160,7 +164,8 @@ class LogTable {
       make('thead', {}, make('tr', {}, make('th', { scope: 'col', style: `width: ${NAME_COLUMN}px` }, 'index'),
         indexes.map((index, i) => make('th', { scope: 'col', class: classes[i] }, index)))),
       make('tbody', {}, views.map(view => make('tr', { class: view.row < row ? 'earlier' : view.nodes.includes(run.node[row]) && 'now' },
-        logHeading(run, view, row), indexes.map((index, i) => make('td', { class: classes[i] }, entryBox(view, index, usual[i])))))));
+        logHeading(run, view, row), indexes.map((index, i) => make('td', { class: classes[i] },
+          i === 0 && view.last < index ? endNote(view) : entryBox(view, index, usual[i])))))));
     byId('logs-reply').replaceChildren(difference ? replyLine(run, views, difference.index, row) : '');
     this.drawPager(end);
   }
