@@ -1,6 +1,6 @@
 #!/bin/sh
-# explain.sh RAFTSIM - `raftsim explain` knows every check, signature, variant and kind of finding, the terms of the glossary and the
-# words of scenarios. It suggests a name for a wrong one.
+# explain.sh RAFTSIM - `raftsim explain` knows every check, signature, variant and kind of finding, the terms of the glossary, the
+# flags and the words of scenarios. It suggests a name for a wrong one.
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
@@ -33,11 +33,16 @@ exits 0 explain panic/panicked/KeyError -v
 lacks out applyCh
 expect 0 "Its heartbeat interval" explain undecided
 
-sed -n '1,/^|---/d; s/^| \([^|]*\) |.*/\1/p' "$root/docs/reference/glossary.md" | sed 's/; /\n/g' >words
+sed -sn '1,/^|---/d; s/^| \([^|]*\) |.*/\1/p' "$root/docs/reference/glossary.md" "$root/docs/contributing/terms.md" >words
+equal "$(sort words | uniq -d)" "" "the terms with two meanings"
+"$raftsim" list flags | sed -n 's/^  \(HOST_[A-Z_]*\) .*/\1/p' >>words
 "$raftsim" list statements | sed -n '/^limits/q; s/^  \([a-z][a-z-]*\).*/\1/p' | sort -u >>words
-xargs -d '\n' -n 1 "$raftsim" explain <words >all || fail "a term or a statement has no explanation"
+xargs -d '\n' -n 1 "$raftsim" explain <words >all || fail "a term, a flag or a statement has no explanation"
 lacks all ']('
 expect 0 "live quorum: " explain Live-Quorum
+expect 0 "liveness phase: " explain 'liveness phase'
+for name in HOST_ORDERED_LINKS ordered_links OrderedLinks; do expect 0 "HOST_ORDERED_LINKS, a requirement that " explain $name; done
+rejects "did you mean 'HOST_READS'?" explain HOST_READ
 expect 0 "settle {n1 n2}  # settle these nodes" explain settle
 expect 0 "run until [not] CONDITION" explain 'run until'
 expect 0 "Rule: " explain transfer

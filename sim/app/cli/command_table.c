@@ -133,9 +133,10 @@ const struct command_row command_table[] = {
      "Print the rule behind a check or the signature of a finding, its section of the Raft paper or\n"
      "the dissertation, and the usual causes in an implementation and in an adapter.\n"
      "'raftsim list checks' and 'raftsim list signatures' show the names. It also explains the\n"
-"words of scenarios, and the terms of the manual's glossary.\n",
+"words of scenarios, the flags that a node declares, and the terms of the manual's glossary.\n",
      "  raftsim explain commit-quorum\n"
-"  raftsim explain settle\n"},
+"  raftsim explain settle\n"
+     "  raftsim explain HOST_READS\n"},
     {"replay", command_replay, "[FILE]... [OPTION]...", 0, FILES_MAX, NULL,
      "run scenarios, or reproduce a saved run",
      "Run scenarios, or reproduce a saved run or a fuzz input. A directory stands for all *.scn\n"

@@ -17,7 +17,9 @@ const struct host_flag host_flags[] = {
     CAPABILITY(MEMBERSHIP, "membership", LEVEL(2, "membership changes, which need"),
                .meaning = "An operator adds and removes nodes with change(). status() and entry() "
                           "report the members. Needs level 2."),
-    CAPABILITY(READS, "reads", .meaning = "Clients read without a log entry, with read()."),
+    CAPABILITY(READS, "reads",
+               .meaning = "Clients call read(). The node that reads its state machine replies, "
+                          "even if another node got the request."),
     CAPABILITY(TRANSFERS, "transfers",
                .meaning = "An operator transfers leadership with transfer()."),
     CAPABILITY(SESSIONS, "sessions",
@@ -71,11 +73,15 @@ const struct host_flag host_flags[] = {
     CAPABILITY(ENDS_COMMANDS, "ends_commands", OPTIONAL,
                .meaning = "A node that stays up replies to every command in bounded time, in any "
                           "role, if only with a refusal or an unknown outcome."),
-    CAPABILITY(ENDS_READS, "ends_reads", OPTIONAL, .meaning = "The same holds for every read."),
+    CAPABILITY(ENDS_READS, "ends_reads", OPTIONAL,
+               .meaning = "A node that stays up replies to every read in bounded time, in any "
+                          "role, if only with a refusal or an unknown outcome."),
     CAPABILITY(ENDS_TRANSFERS, "ends_transfers", OPTIONAL,
-               .meaning = "The same holds for every request for a leadership transfer."),
+               .meaning = "A node that stays up replies to every request for a leadership transfer "
+                          "in bounded time, even if it accepts the request."),
     CAPABILITY(ENDS_CHANGES, "ends_changes", OPTIONAL,
-               .meaning = "The same holds for every request for a membership change."),
+               .meaning = "A node that stays up replies to every request for a membership change "
+                          "in bounded time, even if it accepts the request."),
     CAPABILITY(WIPES, "wipes", OPTIONAL, LEVEL(2, "wiped disks, which need"),
                .meaning = "A leader repairs a follower that returns with an empty disk. Campaigns "
                           "then wipe one follower at a time, when that is safe. Its vote is "
@@ -106,7 +112,9 @@ const struct host_flag host_flags[] = {
                           "otherwise cause a second execution."),
 
     REQUIREMENT(ORDERED_LINKS, "ordered_links",
-                .meaning = "Packets are neither reordered nor duplicated, as with TCP."),
+                .meaning = "Packets are neither reordered nor duplicated, as with TCP. But there "
+                           "are no connections: a reply to a request from before a restart reaches "
+                           "the restarted node, so drop it if your transport would."),
     REQUIREMENT(FRESH_IDS, "fresh_ids", .meaning = "A removed node never rejoins under its id."),
     REQUIREMENT(TWO_VOTERS, "two_voters", .meaning = "The cluster never has a single voter."),
     REQUIREMENT(EQUAL_OPTIONS, "equal_options", .meaning = "Check-quorum is on at every node."),

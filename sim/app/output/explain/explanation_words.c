@@ -1,5 +1,5 @@
-/* explanation_words.c - looks a word up in the manual's glossary, which the program contains, and in the
- * tables of the grammar. */
+/* explanation_words.c - looks a word up in the glossaries, which the program contains, and in the tables
+ * of the flags and of the grammar. */
 #include "explanation_words.h"
 
 #include <ctype.h>
@@ -9,6 +9,7 @@
 #include "base/common/spelling.h"
 #include "base/os/terminal/line_wrap.h"
 #include "base/os/terminal/output.h"
+#include "node/host/host_flags.h"
 #include "run/scenario/grammar_words.h"
 
 extern const struct embedded_text glossary_texts[];
@@ -21,10 +22,11 @@ struct lookup {
     struct text *similar; /* May be NULL. */
 };
 
-/* Terms are compared without their case, and a hyphen may replace a blank. */
+/* Words are compared without their case and their separators, so a flag matches in the spelling of
+ * every SDK. */
 static void normalize(const char *word, size_t length, struct text t) {
     for (size_t i = 0; i < length; i++)
-        text_add(&t, "%c", word[i] == '-' ? ' ' : tolower((unsigned char)word[i]));
+        if (strchr(" -_", word[i]) == NULL) text_add(&t, "%c", tolower((unsigned char)word[i]));
 }
 
 static bool matches(struct lookup *l, const char *term, size_t length) {
@@ -44,7 +46,7 @@ static void begin_paragraph(struct lookup *l) {
     l->follows_text = l->is_found = true;
 }
 
-/* ---- the glossary ---- */
+/* ---- the glossaries ---- */
 
 /* Adds a cell of a Markdown table, without emphasis and the targets of links. */
 static void add_cell(const char *at, struct text *out) {
@@ -54,28 +56,39 @@ static void add_cell(const char *at, struct text *out) {
     }
 }
 
-/* A row is "| TERM; TERM | MEANING |". */
+/* A row is "| TERM | MEANING |". */
 static void look_up_row(struct lookup *l, const char *row) {
-    char terms[OUTPUT_TEXT_MAX], line[2 * OUTPUT_TEXT_MAX];
-    struct text t = text_begin(terms, sizeof terms);
-    bool is_it = false;
+    char line[2 * OUTPUT_TEXT_MAX];
+    struct text t = text_begin(line, sizeof line);
     add_cell(row + strlen("| "), &t);
-    for (const char *term = terms; *term != 0; term += strspn(term, "; ")) {
-        const size_t length = strcspn(term, ";");
-        is_it = is_it || matches(l, term, length);
-        term += length;
-    }
-    if (!is_it) return;
-    t = text_begin(line, sizeof line);
-    text_add(&t, "%s: ", terms);
+    if (!matches(l, line, t.length)) return;
+    text_add(&t, ": ");
     add_cell(strchr(row + 1, '|') + strlen("| "), &t);
     begin_paragraph(l);
     output_wrapped(stdout, "", line);
 }
 
 static void look_up_terms(struct lookup *l) {
-    const char *at = strstr(glossary_texts[0].text, "\n|---");
-    while ((at = strstr(at, "\n| ")) != NULL) look_up_row(l, ++at);
+    for (const struct embedded_text *page = glossary_texts; page->name != NULL; page++) {
+        const char *at = strstr(page->text, "\n|---");
+        while ((at = strstr(at, "\n| ")) != NULL) look_up_row(l, ++at);
+    }
+}
+
+/* ---- the flags of host.h ---- */
+
+static void look_up_flag(struct lookup *l, const struct host_flag *flag) {
+    static const char *const kinds[] = {[FLAG_CAPABILITY] = "capability",
+                                        [FLAG_REQUIREMENT] = "requirement",
+                                        [FLAG_VARIATION] = "variation"};
+    const char *unprefixed = flag->name + strlen("HOST_");
+    if (!matches(l, flag->name, strlen(flag->name)) && !matches(l, unprefixed, strlen(unprefixed)))
+        return;
+    char line[2 * OUTPUT_TEXT_MAX];
+    snprintf(line, sizeof line, "%s, a %s that a node may declare: %s", flag->name,
+             kinds[flag->kind], flag->meaning);
+    begin_paragraph(l);
+    output_wrapped(stdout, "", line);
 }
 
 /* ---- scenarios ---- */
@@ -149,7 +162,9 @@ static void look_up_form(struct lookup *l, const struct grammar_row *row, bool *
 static bool look_up(struct lookup l, const char *word) {
     bool has_heading = false;
     normalize(word, strlen(word), text_begin(l.word, sizeof l.word));
+    l.distance = strlen(l.word) < 6 ? 2 : 3;
     look_up_terms(&l);
+    for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++) look_up_flag(&l, flag);
     for (const struct grammar_row *row = grammar_words; row->pattern != NULL; row++)
         look_up_form(&l, row, &has_heading);
     for (int form = FORM_NONE + 1; form < FORM_COUNT; form++)
@@ -162,5 +177,5 @@ bool explanation_print_word(const char *word, bool follows_text) {
 }
 
 void explanation_suggest_word(const char *word, struct text *out) {
-    look_up((struct lookup){.distance = strlen(word) < 6 ? 2 : 3, .similar = out}, word);
+    look_up((struct lookup){.similar = out}, word);
 }

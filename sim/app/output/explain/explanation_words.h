@@ -1,4 +1,4 @@
-/* explanation_words.h - explains the terms of the glossary, and the words of scenarios. */
+/* explanation_words.h - explains the terms of the glossaries, the flags of host.h, and the words of scenarios. */
 #ifndef EXPLANATION_WORDS_H
 #define EXPLANATION_WORDS_H
 
