@@ -21,7 +21,7 @@ import site_reference
 ROOT = Path(__file__).resolve().parents[2]
 # The reading order. A page belongs to the first pattern that matches it.
 CONTENTS = {
-    "Guide": ["README.md", "docs/guide/*.md"],
+    "Guide": ["README.md", "docs/README.md", "docs/guide/*.md"],
     "Topics": ["docs/topics/*.md", "raft/README.md", "examples/README.md", "examples/*/README.md"],
     "SDKs": ["sdk/README.md", "sdk/*/README.md"],
     "Templates": ["sdk/*/template/README.md", "sdk/*/*/template/README.md"],
