@@ -60,7 +60,8 @@ def test_unanswered_requests_are_counted(sim: Simulator) -> None:
 
 def test_the_warning_has_both_figures_and_a_command(sim):
     warning = re.search(r"(?m)^warning: the recovery benchmark repair[a-z-]* takes (\d+) ms of virtual time, "
-                        r"against (\d+) in the base; -v lists \d+ more benchmarks in which this figure is worse; replay the worst run: (.*)$", sim.run(SLOWER).out)
+                        r"against (\d+) in the base; -v lists \d+ more benchmarks in which this figure is worse; "
+                        r"replay the worst run: (.*)$", sim.run(SLOWER).out)
     assert warning and int(warning[1]) > 2 * int(warning[2])
     assert sim.shell(warning[3]).out.count("append-reply refused") >= 20
 

@@ -82,8 +82,8 @@ WITHOUT_A_PASS = [
 
 # These run a node for a caller, which is a place in turn.
 MECHANISMS = {
-    "sim/search/campaign", "benchmark.c", "benchmark_pair.c", "service.c", "paired_campaign.c", "activity.c", "node_suite.c", "flag_trial.c",
-    "machine_suite.c", "sim/search/explore", "sim/search/fuzzing", "sim/search/bench", "stored_finding.c:play",
+    "sim/search/campaign", "benchmark.c", "benchmark_pair.c", "service.c", "paired_campaign.c", "activity.c", "node_suite.c",
+    "flag_trial.c", "machine_suite.c", "sim/search/explore", "sim/search/fuzzing", "sim/search/bench", "stored_finding.c:play",
     "fuzz_finding.c", "node_dump.c:node_dump_run", "run_file.c:run_file_export",
     "shrink_progress.c:shrink_and_save",
 }
