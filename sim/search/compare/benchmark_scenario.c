@@ -30,7 +30,8 @@ static void add_step(struct text *t, const struct benchmark_step *step) {
 static void add_cell(const struct node_impl *impl, size_t index, struct text *t) {
     const struct benchmark_activity *activity = benchmark_activity(index);
     const struct benchmark_condition *condition = benchmark_condition(index);
-    text_add(t, "cluster %u\nset links tcp\nset latency 3ms..4ms\n", benchmark_nodes(impl, index));
+    text_add(t, "cluster %u\nset links tcp\nset latency %s\n", benchmark_nodes(impl, index),
+             activity->has_fast_links ? "500us..700us" : "3ms..4ms");
     add_text(t, activity->settings);
     add_text(t, condition->settings);
 

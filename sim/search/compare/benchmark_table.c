@@ -22,22 +22,22 @@
     "elect " new "\nheal\nrun 300ms\n"
 
 static const struct benchmark_activity activities[BENCHMARK_ACTIVITY_COUNT] = {
-    {"writes", "The leader commits one command after another, and then several at once", 0,
+    {"writes", "The leader commits one command after another, and then several at once", 0, .has_fast_links = true,
      .steps = {{24, WRITE("n1", "y=$")}, {4, PROPOSE("n1", "z=$")}, {4, AWAIT_WRITE("z=$")}}},
 
-    {"reads", "The leader serves one read after another, and then several at once", 1,
+    {"reads", "The leader serves one read after another, and then several at once", 1, .has_fast_links = true,
      .needs = "a leader that serves reads", .probe = SET_UP_READ("n1"),
      .steps = {{1, WRITE("n1", "y=1")}, {24, "read n1 r$\n" AWAIT_READ("r$", "y=1")},
                {4, "read n1 s$\n"}, {4, AWAIT_READ("s$", "y=1")}},
      .round_trips = 29},
 
-    {"follower-writes", "A follower forwards one command after another, and then several at once", 1,
+    {"follower-writes", "A follower forwards one command after another, and then several at once", 1, .has_fast_links = true,
      .needs = "a follower that forwards commands", .probe = SET_UP_WRITE("n3", "x=2"),
      .steps = {{16, WRITE("n3", "y=$")}, {4, PROPOSE("n3", "z=$")}, {4, AWAIT_WRITE("z=$")}},
      .round_trips = 40, .is_forwarded = true},
 
     /* Each of the first reads needs a commit index that the follower has yet to learn. */
-    {"follower-reads", "A follower serves a read after each command, and then several at once", 1,
+    {"follower-reads", "A follower serves a read after each command, and then several at once", 1, .has_fast_links = true,
      .needs = "a follower that serves reads", .probe = SET_UP_READ("n3"),
      .steps = {{12, WRITE("n1", "y=$") "read n3 r$\n" AWAIT_READ("r$", "y=$")},
                {4, "read n3 s$\n"}, {4, AWAIT_READ("s$", "y=12")}},
@@ -110,11 +110,11 @@ static const struct benchmark_condition conditions[BENCHMARK_CONDITION_COUNT] = 
 
     /* These strike every member. */
     {"slow-links", "over slow links", 2, "slow links cost more than their latency",
-     .last = "latency 25ms..30ms\n", .slowdown = 8},
+     .last = "latency 25ms..30ms\n", .slowdown = 8, .fast_slowdown = 46},
     {"lossy-links", "over links that lose packets", 1, "a lost packet costs more than a timeout",
      .last = "loss 5%\n", .loss_percent = 5},
     {"slow-disks", "on slow disks", 2, "slow disks cost more than their syncs",
-     .settings = "set sync-time 10ms..11ms\n", .slowdown = 10}};
+     .settings = "set sync-time 10ms..11ms\n", .slowdown = 10, .fast_slowdown = 10}};
 
 /* clang-format on */
 
@@ -145,7 +145,7 @@ struct benchmark_name benchmark_name(size_t index) {
 
 bool benchmark_is_costly(const struct node_impl *impl) {
     enum { CHEAP_EVENT_US = 25 };
-    return node_facts(impl)->event_cost_us > CHEAP_EVENT_US;
+    return node_facts(impl)->event_cost_us > CHEAP_EVENT_US || node_is_server(impl);
 }
 
 bool benchmark_is_selected(const struct node_impl *impl, size_t index) {

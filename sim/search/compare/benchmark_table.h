@@ -32,6 +32,9 @@ struct benchmark_activity {
     uint32_t rank; /* See benchmark_is_selected(). */
     /* The cluster has five nodes, so that it keeps a quorum without n2 and one more. */
     bool has_spare_voters;
+    /* Its links take 0.6 ms, so that a wait for the next heartbeat shows, even if heartbeats are frequent. The others take 3.5 ms,
+     * so that each needless round trip shows. */
+    bool has_fast_links;
     const char *settings;
     const char *needs; /* What the probe shows. It completes "needs ...". */
     const char *probe, *history, *absence;
@@ -59,7 +62,8 @@ struct benchmark_condition {
     const char *history, *onset, *last;
 
     /* What it may cost any Raft. */
-    uint32_t slowdown;     /* The factor by which every quorum takes longer; 0 means 1. */
+    /* The factor by which every quorum takes longer, and the same with has_fast_links; 0 means 1. */
+    uint32_t slowdown, fast_slowdown;
     uint32_t loss_percent; /* Of the packets that every quorum needs. */
 };
 
@@ -83,6 +87,7 @@ struct benchmark_name {
 };
 struct benchmark_name benchmark_name(size_t index);
 
+/* True if its events are slow, or if it is a whole server, which has many more of them. */
 bool benchmark_is_costly(const struct node_impl *impl);
 /* A node whose steps are costly gets only the cells whose ranks add up to at most 2. Each row still occurs among them. A node that
  * cannot form a cluster of five lacks the cells that would have no quorum in one of three. */

@@ -51,18 +51,20 @@ static double losses(const struct comparison *c) {
     return 2.0 * (double)c->reference->figures[FIGURE_PACKETS] * c->condition->loss_percent / 100;
 }
 
-static double variation_us(const struct comparison *c) {
-    return (double)(c->activity->timeouts * c->timing->election_us_max);
+/* A node that waits for its next heartbeat loses half of that interval on average. Half as much for each request is no such wait. */
+static double add_margin(const struct comparison *c, double usual_us, uint32_t requests) {
+    const double heartbeats = larger(2, requests / 4.0);
+    return larger(time_margin * usual_us, usual_us + heartbeats * (double)c->timing->heartbeat_us) +
+           (double)(c->activity->timeouts * c->timing->election_us_max);
 }
 
-/* A request waits for the faster of two followers, so it takes a little longer with one. A node that waits for its next
- * heartbeat instead loses half of that interval on average. Each lost packet may cost a timeout. */
+/* Each lost packet may cost a timeout. */
 static double time_limit(const struct comparison *c) {
-    const double usual_us =
-        (double)c->reference->figures[FIGURE_TIME] * larger(1, c->condition->slowdown);
-    const double heartbeats = larger(2, c->reference->requests / 4.0);
-    return larger(time_margin * usual_us, usual_us + heartbeats * (double)c->timing->heartbeat_us) +
-           variation_us(c) + losses(c) * (double)c->timing->election_us_max;
+    const uint32_t slowdown =
+        c->activity->has_fast_links ? c->condition->fast_slowdown : c->condition->slowdown;
+    const double usual_us = (double)c->reference->figures[FIGURE_TIME] * larger(1, slowdown);
+    return add_margin(c, usual_us, c->reference->requests) +
+           losses(c) * (double)c->timing->election_us_max;
 }
 
 /* A leader may send again what a member has not acknowledged, which adds more bytes than packets. A longer run also has more
@@ -108,8 +110,10 @@ static double limit_when_healthy(const struct comparison *c) {
     if (c->figure == FIGURE_ELECTIONS) return 100 * activity->elections;
     if (c->figure == FIGURE_UNANSWERED) return c->run->figures[FIGURE_UNSERVED] > 0 ? 0 : INFINITY;
     if (c->figure != FIGURE_TIME || activity->round_trips == 0) return INFINITY;
-    const double write_us = (double)c->reference->figures[FIGURE_TIME] / c->reference->requests;
-    return time_margin * activity->round_trips * write_us + variation_us(c);
+    /* The writes have fast links, without which they would take three times as long. */
+    const double write_us = (double)c->reference->figures[FIGURE_TIME] / c->reference->requests *
+                            (activity->has_fast_links ? 1 : 3);
+    return add_margin(c, activity->round_trips * write_us, c->run->requests);
 }
 
 /* ---- one cell ---- */

@@ -121,6 +121,16 @@ def test_shards_divide_the_benchmarks(sim):
     assert "malformed" in sim.run("merge ?.json", 2).err
 
 
+def test_a_shard_brings_the_names_of_its_benchmarks(sim):
+    """Earlier releases had other benchmarks."""
+    shard = sim.run(f"{job('slow_repair', 'template', 200)} --format json").out
+    Path("renamed.json").write_text(shard.replace('"repair', '"conflicting-tail'))
+    assert "the recovery benchmark conflicting-tail" in sim.run("merge renamed.json").text
+    for name in ("\\u001b[2J", "x" * 40):
+        Path("bad.json").write_text(shard.replace('"repair"', f'"{name}"'))
+        assert "malformed" in sim.run("merge bad.json", 2).err
+
+
 @pytest.mark.full
 @pytest.mark.parametrize("node, base", [
     ("template", "slow_repair"), ("shorter", "usual"), ("longer", "usual"), ("patient", "usual"),

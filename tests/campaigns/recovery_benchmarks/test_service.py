@@ -15,7 +15,7 @@ def test_slow_commits_without_a_minority_get_both_figures_and_a_command(sim):
                          r"against (\d+) ms in writes; the limit is (\d+) ms; replay both: (.*)", warning)
     assert found
     slow, usual, limit = map(int, found.groups()[:3])
-    assert slow == pytest.approx(25 * 50, abs=100) and usual == pytest.approx(25 * 9, abs=40) and 2 * usual <= limit < slow
+    assert slow == pytest.approx(25 * 50, abs=100) and usual == pytest.approx(25 * 3, abs=25) and 2 * usual <= limit < slow
     crashed, healthy = map(float, re.findall(r"([\d.]+) s of virtual time", sim.shell(found[4]).out))
     assert crashed - healthy > (slow - usual) / 1000
 
@@ -40,6 +40,20 @@ def test_poor_service_is_noticed(sim, node, words):
 def test_a_lower_level_shows_it_too(sim, node, benchmark, level):
     warning, = warnings(sim, node, f"--level {level}")
     assert f"the benchmark {benchmark} " in warning
+
+
+def test_a_wait_shows_although_heartbeats_are_frequent(sim):
+    warning, = warnings(sim, "waits_briefly")
+    assert "the benchmark writes-crashed takes" in warning
+
+
+def test_an_executable_gets_the_warning_from_fewer_cells(sim, template):
+    template("server.py", "        self.advance_commit()\n        if previous",
+             "        if len(set(self.match.values())) == 1:\n            self.advance_commit()\n        if previous")
+    heartbeat = "        self.deadline = time.monotonic() + HEARTBEAT_S\n"
+    template("server.py", heartbeat, f"{heartbeat}        self.advance_commit()\n")
+    text = sim.run("check-node sample/sample.server").text
+    assert "the benchmark writes-crashed takes" in text and "89 of the 132 generated benchmarks were left out" in text
 
 
 def test_the_command_of_a_run_without_an_end_fails(sim):
