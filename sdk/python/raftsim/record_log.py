@@ -1,5 +1,4 @@
 """An append-only file of records. Each has a 32-bit length, a CRC-32 of that length and the payload, and the payload."""
-import os
 import struct
 from typing import Callable, Iterable
 from zlib import crc32

@@ -58,7 +58,7 @@ static char *put_utf8(char *out, uint32_t code) {
  * because it would cut off the rest of a message or a file name. */
 static char *decode_escape(struct cursor *c, char *out) {
     static const char letters[] = "\"\\/bfnrt", meanings[] = "\"\\/\b\f\n\r\t";
-    const char *letter = memchr(letters, c->at[1], strlen(letters));
+    const char *letter = c->at[1] != 0 ? strchr(letters, c->at[1]) : NULL;
     if (letter != NULL) {
         c->at += 2;
         *out = meanings[letter - letters];
@@ -80,8 +80,9 @@ static bool decode_string(struct cursor *c, const char **text, uint32_t *size) {
     *text = out;
     while (*c->at != '"') {
         if (*c->at == 0) return false;
-        if (*c->at != '\\') *out++ = *c->at++;
-        else if ((out = decode_escape(c, out)) == NULL) return false;
+        if (*c->at == '\\') out = decode_escape(c, out);
+        else *out++ = *c->at++;
+        if (out == NULL) return false;
     }
     *size = (uint32_t)(out - *text);
     *out = *c->at++;
