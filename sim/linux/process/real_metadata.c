@@ -38,7 +38,7 @@ static ino_t number_inode(const struct stat *real) {
     static ino_t count;
     struct inode *inode = process_allocate(sizeof *inode);
     *inode = (struct inode){real->st_dev, real->st_ino, 0};
-    struct inode **found = tsearch(inode, &tree, compare_inodes);
+    struct inode **found = (struct inode **)tsearch(inode, &tree, compare_inodes);
     if (found == NULL) kernel_hooks.shortage("number a file");
     if (*found == inode) inode->number = ++count;
     else free(inode);
