@@ -10,6 +10,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "link_host.h"
 #include "linux/kernel/kernel.h"
 #include "process_hooks.h"
 
@@ -39,7 +40,7 @@ static ino_t number_inode(const struct stat *real) {
     struct inode *inode = process_allocate(sizeof *inode);
     *inode = (struct inode){real->st_dev, real->st_ino, 0};
     struct inode **found = (struct inode **)tsearch(inode, &tree, compare_inodes);
-    if (found == NULL) kernel_hooks.shortage("number a file");
+    if (found == NULL) link_not_simulated("has no memory to number a file");
     if (*found == inode) inode->number = ++count;
     else free(inode);
     return (*found)->number;
