@@ -58,7 +58,9 @@ static bool takes_lock(const char *name) {
 }
 
 static void find_table(struct code *c) {
-    c->sections = elf_sections(&c->file, &c->header);
+    const Elf64_Ehdr *header = NULL;
+    c->sections = elf_sections(&c->file, &header);
+    c->header = header;
     struct elf_table table; /* A full table includes the dynamic one, and is longer. */
     for (size_t next = 0; elf_next_table(&c->file, &next, &table);)
         if (table.count > c->table.count) c->table = table;
@@ -167,7 +169,8 @@ __asm__(".pushsection .rodata\n"
 static void replace_function(const struct code *c, const Elf64_Sym *s, const char *code,
                              const char *end) {
     const uint64_t address = address_of(c, s), size = (uint64_t)end - (uint64_t)code;
-    if (s->st_size >= size && make_writable(address, size)) memcpy((void *)address, code, size);
+    if (address != 0 && s->st_size >= size && make_writable(address, size))
+        memcpy((void *)address, code, size);
 }
 
 /* Most programs that use RDRAND or RDSEED do so through std::random_device of libstdc++. If CPUID hides those, its
