@@ -19,8 +19,8 @@ includes() {
         }'
 }
 
-# An include from another directory names it, without "..". The build generates the two exceptions.
-unqualified() { includes | grep ' ?' | grep -vE '\?(core_state|system_call_names)\.h$'; }
+# An include from another directory names it, without "..". The build generates the three exceptions.
+unqualified() { includes | grep ' ?' | grep -vE '\?(core_state|property_ids|system_call_names)\.h$'; }
 
 # No include goes up in sim/layers. A file belongs to the module with the longest path.
 # The rows of a .def file are only data, so they belong to the lowest module.

@@ -18,14 +18,6 @@ enum choice_label choice_label_find(const char *name) {
     return (enum choice_label)label;
 }
 
-/* SplitMix64 (Steele, Lea, Flood 2014) passes BigCrush, and any state is a good seed. */
-uint64_t random_next(uint64_t *state) {
-    uint64_t z = *state += 0x9e3779b97f4a7c15u;
-    z = (z ^ z >> 30) * 0xbf58476d1ce4e5b9u;
-    z = (z ^ z >> 27) * 0x94d049bb133111ebu;
-    return z ^ z >> 31;
-}
-
 static uint32_t scale(uint32_t random, uint32_t bound) {
     return (uint32_t)((uint64_t)random * bound >> 32);
 }

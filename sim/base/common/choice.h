@@ -148,9 +148,14 @@ void choices_replay(struct choices *c, const struct choice *items, size_t count)
 /* Takes each answer from the next one or two bytes. For labels of faults most bytes mean 0. */
 void choices_bytes(struct choices *c, const uint8_t *data, size_t size);
 
-/* A stream of random numbers, for values that are drawn before a run begins. Any state is a
- * valid start. */
-uint64_t random_next(uint64_t *state);
+/* A stream of random numbers, for values that are drawn before a run begins. SplitMix64 (Steele, Lea,
+ * Flood 2014) passes BigCrush, and any state is a valid start. */
+static inline uint64_t random_next(uint64_t *state) {
+    uint64_t z = *state += 0x9e3779b97f4a7c15u;
+    z = (z ^ z >> 30) * 0xbf58476d1ce4e5b9u;
+    z = (z ^ z >> 27) * 0x94d049bb133111ebu;
+    return z ^ z >> 31;
+}
 /* The next number of the stream, reduced to [0, bound). REQUIRES: the bound is at most 2^32. */
 static inline uint32_t random_below(uint64_t *state, uint64_t bound) {
     return (uint32_t)((random_next(state) >> 32) * bound >> 32);

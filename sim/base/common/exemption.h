@@ -4,11 +4,7 @@
 
 #include "violation.h"
 
-enum exemption_id {
-#define EXEMPTION(id, ...) EXEMPTION_##id,
-#include "check/properties/properties.def"
-    EXEMPTION_COUNT
-};
+enum exemption_id { IDS_OF_EXEMPTION, EXEMPTION_COUNT };
 
 /* What becomes of a case that is exempted. An exemption for something that raftsim has not seen is
  * never of the first kind. */

@@ -5,7 +5,7 @@
 #include <endian.h>
 #include <stddef.h>
 #include <stdint.h>
-#define XXH_INLINE_ALL
+#define XXH_STATIC_LINKING_ONLY
 #include <xxhash.h>
 
 /* Hashes `count` words on top of `seed`. The words may be changed. */

@@ -4,6 +4,8 @@
 
 #include <stdbool.h>
 
+#include "property_ids.h" /* See property_ids.in. */
+
 /* It separates a variant from the rest of its signature. No other part of a violation's signature
  * contains it. */
 #define VARIANT_SEPARATOR "@"
@@ -12,20 +14,9 @@
 #define VARIANT_BLOCKED_MEANING                                                                    \
     "the node that should act has nothing to do, and one of its tasks is blocked in that call"
 
-enum family_id {
-#define FAMILY(family, number, ...) FAMILY_##family = (number),
-#include "check/properties/properties.def"
-    FAMILY_COUNT = 0
-#define FAMILY(...) +1 /* NOLINT(bugprone-macro-parentheses) */
-#include "check/properties/properties.def"
-};
+enum family_id { IDS_OF_FAMILY, FAMILY_COUNT = ROWS_OF_FAMILY };
 
-enum variant_id {
-    VARIANT_NONE,
-#define VARIANT(family, id, ...) VARIANT_##family##_##id,
-#include "check/properties/properties.def"
-    VARIANT_COUNT
-};
+enum variant_id { VARIANT_NONE, IDS_OF_VARIANT, VARIANT_COUNT };
 
 struct variant_row {
     enum family_id family;

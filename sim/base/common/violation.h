@@ -19,6 +19,7 @@
 
 #include "key_value/history/kv_operation.h"
 #include "observable.h"
+#include "property_ids.h" /* See property_ids.in. */
 #include "variant.h"
 
 struct json_writer;
@@ -49,13 +50,7 @@ struct text;
 
 /* ---- checks ---- */
 
-enum check_id {
-#define CHECK(id, number, ...) CHECK_##id = (number),
-#include "check/properties/properties.def"
-    CHECK_COUNT = 0
-#define CHECK(...) +1 /* NOLINT(bugprone-macro-parentheses) */
-#include "check/properties/properties.def"
-};
+enum check_id { IDS_OF_CHECK, CHECK_COUNT = ROWS_OF_CHECK };
 
 /* A set of checks has bit i for check i. */
 typedef uint64_t check_set;
@@ -104,17 +99,9 @@ check_set check_group_set(enum check_group group);
 
 /* ---- messages ---- */
 
-enum message_id {
-#define MESSAGE(check, id, ...) MESSAGE_##id,
-#include "check/properties/properties.def"
-    MESSAGE_COUNT
-};
+enum message_id { IDS_OF_MESSAGE, MESSAGE_COUNT };
 
-enum case_id {
-#define CASE(id, ...) CASE_##id,
-#include "check/properties/properties.def"
-    CASE_COUNT
-};
+enum case_id { IDS_OF_CASE, CASE_COUNT };
 
 /* What a violation with the message means for the users of a cluster. */
 enum message_class {

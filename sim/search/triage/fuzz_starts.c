@@ -1,6 +1,7 @@
 /* fuzz_starts.c - reads the scenarios, and finds their node. */
 #include "fuzz_starts.h"
 
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>

@@ -6,13 +6,7 @@
 #include "base/common/case_counts.h"
 #include "search/campaign/campaign_parameters.h"
 
-enum property_id {
-#define PROPERTY(id, number, ...) PROPERTY_##id = (number),
-#include "check/properties/properties.def"
-    PROPERTY_COUNT = 0
-#define PROPERTY(...) +1 /* NOLINT(bugprone-macro-parentheses) */
-#include "check/properties/properties.def"
-};
+enum property_id { IDS_OF_PROPERTY, PROPERTY_COUNT = ROWS_OF_PROPERTY };
 
 struct claim {
     enum {
