@@ -67,6 +67,16 @@ void address_space_share_heap(void) {
 #endif
 }
 
+void address_space_keep_heap(void) {
+#ifdef M_TRIM_THRESHOLD
+    /* This holds a few of the largest snapshots. More would save no further faults. */
+    enum { KEPT_BYTES = 16 << 20 };
+    if (is_limited()) return;
+    mallopt(M_MMAP_THRESHOLD, KEPT_BYTES);
+    mallopt(M_TRIM_THRESHOLD, KEPT_BYTES);
+#endif
+}
+
 bool address_space_fits(const char *path) {
     if (!is_limited()) return true;
     if (room_mib() == AMPLE_MIB) return true;

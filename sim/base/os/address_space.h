@@ -15,4 +15,8 @@ bool address_space_fits(const char *path);
  * runtime. */
 void address_space_share_heap(void);
 
+/* Without that limit, the heap keeps freed memory for the next run, which would otherwise fault the same pages in
+ * again. */
+void address_space_keep_heap(void);
+
 #endif

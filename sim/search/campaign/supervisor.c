@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "base/os/address_space.h"
 #include "base/os/confinement/confine.h"
 #include "base/os/process_group.h"
 #include "node/catalog/library.h"
@@ -22,6 +23,7 @@ bool supervisor_start(struct subprocess *p) {
 
 void supervisor_simulator_new(struct simulator *s, const struct node_impl *impl, check_set enabled,
                               struct cluster_place *place) {
+    address_space_keep_heap();
     if (!simulator_new(s, impl, enabled)) {
         os_fail_allocation();
         subprocess_fail();
