@@ -119,7 +119,7 @@ class Moment:
 
 
 def watch(process: subprocess.Popen[bytes], out: Path) -> dict[str, Moment]:
-    """Waits for the process. Returns, by suffix, the moment at which it last wrote a saved run or a scenario to the directory.
+    """Waits for the process. Returns, by suffix, the moment at which it first wrote a saved run and last wrote a scenario to the directory.
 
     raftsim saves the run just before it shrinks, and the scenario just before it writes the report. Observing those two files separates
     shrinking from the rest in any build.
@@ -132,6 +132,9 @@ def watch(process: subprocess.Popen[bytes], out: Path) -> dict[str, Moment]:
         # The process is not reaped yet, because its CPU time would then leave the process tree.
         is_running = os.waitid(os.P_PID, process.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT) is None
         for path in [*out.glob("*.run"), *out.glob("*.scn")]:
+            # The saved run is written again once its harm is known.
+            if path.suffix == ".run" and ".run" in moments:
+                continue
             if versions.get(path) != (version := path.stat().st_mtime_ns):
                 versions[path] = version
                 moments[path.suffix] = Moment(time.monotonic(), tree_seconds(os.getpid()))
