@@ -68,6 +68,9 @@ bool session_has_best(const struct session *a, size_t length_max);
 /* Ranks scenarios by how hard they are to read. */
 size_t session_cost(const struct scenario *s);
 enum { SESSION_SHORT_MAX = 40 }; /* A result of this length ends the search for other runs. */
+enum {
+    SESSION_READABLE_MAX = 20
+}; /* One of this length ends an executable's search for a start. */
 
 /* Records the input, or that other run. */
 void session_record(struct session *a, struct short_run run, struct budget *budget,

@@ -13,7 +13,7 @@ struct strategy {
     /* `input` is the recording of the input. A search may take its scenario, and leave an empty one. */
     void (*search)(struct session *a, const struct strategy *row, struct recording *input);
     bool may_give_up; /* A later strategy may have a better start than one that hardly shrinks. */
-    size_t variant_first, variant_end; /* Those of a timed start that are tried (timed_passes.h). */
+    size_t variants; /* So many of a timed start are tried, if the budget lasts (timed_passes.h). */
 };
 
 /* Runs each strategy that applies in its turn, and frees the recording's scenario. */
@@ -38,6 +38,7 @@ enum { OUTLINE_VARIANTS = 45 }; /* So many are worth trying before another start
 
 void strategy_torn_writes(struct session *a, const struct strategy *row, struct recording *input);
 void strategy_outline(struct session *a, const struct strategy *row, struct recording *input);
+void strategy_outline_again(struct session *a, const struct strategy *row, struct recording *input);
 void strategy_converted(struct session *a, const struct strategy *row, struct recording *input);
 void strategy_as_written(struct session *a, const struct strategy *row, struct recording *input);
 void strategy_short_runs(struct session *a, const struct strategy *row, struct recording *input);

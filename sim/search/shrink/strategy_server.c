@@ -2,8 +2,12 @@
  * hundred. Each start gets a share of the budget, so that one which hardly shrinks leaves room for the next. */
 #include "strategy.h"
 
+#include <string.h>
+
 #include "cluster/world/wire/wire_traffic.h"
 #include "search/shrink/passes/pass_order.h"
+#include "search/shrink/record/least_amounts.h"
+#include "search/shrink/timed/near_miss.h"
 #include "search/shrink/timed/term_outline.h"
 #include "search/shrink/timed/timed_passes.h"
 #include "search/shrink/timed/timed_scenario.h"
@@ -16,10 +20,12 @@ struct start {
     struct source source;
     /* Finds the first variant that fails, as in timed_passes.h. */
     bool (*reproduce)(struct shrinker *k, size_t first, size_t end);
-    size_t variant_first, variant_end;
+    size_t variants, skipped_variants;
     size_t slack;       /* Its result is preferred unless it has so many statements more. */
     bool shares_budget; /* Its passes leave work for later starts. */
     bool may_give_up;
+    bool uses_near_miss; /* If no variant has the failure, it edits one that has another. */
+    const struct option_values *options; /* They replace those of an outline's run; may be NULL. */
 };
 
 static struct budget share_of(const struct session *a, uint64_t shares) {
@@ -32,17 +38,33 @@ static bool is_better(const struct session *a, const struct scenario *s, size_t 
            shrink_length(s) < shrink_length(&a->best.scenario) + slack;
 }
 
+enum { SEARCH_SHARES = 6, PASS_SHARES = 3 };
+
+/* The variant that has had another failure becomes the scenario, and its edits get a new share of the budget. */
+static bool start_from_near_miss(struct session *a, const struct start *start) {
+    struct shrinker *k = &a->shrinker;
+    const size_t variant = k->trials.near_miss.index;
+    if (!start->uses_near_miss || !k->trials.near_miss.failure.is_found) return false;
+    a->budget.spent = k->budget->spent;
+    *k->budget = share_of(a, SEARCH_SHARES);
+    k->failure = k->trials.near_miss.failure;
+    trials_forget(&k->trials);
+    const bool is_repeated = start->reproduce(k, variant, variant + 1);
+    k->failure = a->failure;
+    return is_repeated && near_miss_correct(k);
+}
+
 /* Takes the start's scenario. */
 static void shrink_start(struct session *a, struct start start) {
-    enum { SEARCH_SHARES = 6, PASS_SHARES = 3 };
     struct shrinker *k = &a->shrinker;
     struct budget budget = share_of(a, SEARCH_SHARES);
     struct reduction r = {start.source, {USUAL_VOTERS, .follows_leaders = true}, .budget = &budget};
     session_begin_search(a, &r, &start.scenario);
     if (k->events < a->runs.events / 2)
         k->events = a->runs.events / 2; /* It limits the variants. */
+    const size_t first = start.skipped_variants, end = first + start.variants;
     const bool fails = k->played != NULL && k->candidate != NULL &&
-                       start.reproduce(k, start.variant_first, start.variant_end);
+                       (start.reproduce(k, first, end) || start_from_near_miss(a, &start));
     a->budget.spent = r.halved.work = budget.spent;
     budget = share_of(a, start.shares_budget ? PASS_SHARES : 1);
     r.has_failure = fails;
@@ -56,19 +78,33 @@ static void shrink_start(struct session *a, struct start start) {
     k->trials.has_given_up = false;
 }
 
+static void set_options(struct scenario *s, const struct option_values *options) {
+    scenario_remove(s, FORM_SET_OPTION);
+    for (uint32_t i = options->count; i-- > 0;) {
+        const struct option_value *option = &options->items[i];
+        const text_id name = scenario_add_text(s, option->name, strlen(option->name));
+        scenario_insert(
+            s, 0,
+            &(struct statement){FORM_SET_OPTION, .name = name, .option_value = option->value});
+    }
+}
+
 /* The start gets its scenario here. An outline is never so long that its passes give up. */
 static void shrink_outline(struct session *a, const struct recording *run, struct start start) {
-    start.reproduce = term_outline_reproduce;
+    if (start.reproduce == NULL) start.reproduce = term_outline_reproduce;
     start.shares_budget = true;
-    if (wire_shows_roles(a->simulator.cluster) &&
-        term_outline_write(&a->shrinker.player, &a->simulator, run, &start.scenario))
-        shrink_start(a, start);
+    start.uses_near_miss = !session_has_best(a, SESSION_READABLE_MAX);
+    if (!wire_shows_roles(a->simulator.cluster) ||
+        !term_outline_write(&a->shrinker.player, &a->simulator, run, &start.scenario))
+        return;
+    if (start.options != NULL) set_options(&start.scenario, start.options);
+    shrink_start(a, start);
 }
 
 static void shrink_timed(struct session *a, const struct strategy *row, struct scenario s,
                          struct source source) {
-    shrink_start(a, (struct start){s, source, shrink_timed_reproduce, row->variant_first,
-                                   row->variant_end, .shares_budget = row->may_give_up,
+    shrink_start(a, (struct start){s, source, shrink_timed_reproduce, row->variants,
+                                   .shares_budget = row->may_give_up,
                                    .may_give_up = row->may_give_up});
 }
 
@@ -87,9 +123,21 @@ void strategy_torn_writes(struct session *a, const struct strategy *row, struct 
 }
 
 void strategy_outline(struct session *a, const struct strategy *row, struct recording *input) {
-    shrink_outline(
-        a, input,
-        (struct start){.variant_first = row->variant_first, .variant_end = row->variant_end});
+    shrink_outline(a, input, (struct start){.variants = row->variants});
+}
+
+/* The same variants with the least amounts are a better second try than further ones, if there is an option to lower. */
+void strategy_outline_again(struct session *a, const struct strategy *row,
+                            struct recording *input) {
+    struct option_values options = input->config.options;
+    struct start start = {.variants = row->variants};
+    if (!a->input->keeps_options && least_amounts_choose(a->input->impl, &options)) {
+        start.reproduce = term_outline_reproduce_with_bursts;
+        start.options = &options;
+    } else {
+        start.skipped_variants = OUTLINE_VARIANTS;
+    }
+    shrink_outline(a, input, start);
 }
 
 void strategy_converted(struct session *a, const struct strategy *row, struct recording *input) {
@@ -122,7 +170,7 @@ void strategy_short_runs(struct session *a, const struct strategy *row, struct r
         if (source.run.steps == 0) return;
         session_record(a, source.run, &a->budget, &recorded);
         shrink_outline(a, &recorded,
-                       (struct start){.source = source, .variant_end = OUTLINE_VARIANTS});
+                       (struct start){.source = source, .variants = OUTLINE_VARIANTS});
         if (row->applies(a) &&
             timed_scenario_convert(&a->simulator, &recorded.config, &recorded.scenario))
             shrink_timed(a, row, recorded.scenario, source);
@@ -136,7 +184,7 @@ void strategy_resume_timed(struct session *a, const struct strategy *row, struct
     (void)row;
     (void)input;
     if (!timed_scenario_copy_written(best, a->input->impl->name, setup_seed(best), &s)) return;
-    shrink_start(a, (struct start){s, a->best.source, shrink_timed_reproduce, 0, 1, .slack = 1});
+    shrink_start(a, (struct start){s, a->best.source, shrink_timed_reproduce, 1, .slack = 1});
 }
 
 /* A scenario that forces its elections also fails with other seeds, which is worth a few statements. */
@@ -150,6 +198,6 @@ void strategy_force_elections(struct session *a, const struct strategy *row,
                           &recorded);
     shrink_outline(
         a, &recorded,
-        (struct start){.source = a->best.source, .variant_end = OUTLINE_VARIANTS, .slack = SLACK});
+        (struct start){.source = a->best.source, .variants = OUTLINE_VARIANTS, .slack = SLACK});
     scenario_free(&recorded.scenario);
 }

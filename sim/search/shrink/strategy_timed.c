@@ -12,12 +12,11 @@ void strategy_timed_input(struct session *a, const struct strategy *row, struct 
     struct scenario s;
     (void)input;
     if (a->failure.signal_number != 0 || session_is_stopped(a)) return;
-    k->trials.has_given_up = false;
     if (!session_convert_input(a, &s)) return;
     session_begin_search(a, &r, &s);
     budget = (struct budget){.limit = a->budget.limit / 2};
-    r.has_failure = k->candidate != NULL && k->played != NULL &&
-                    shrink_timed_reproduce(k, row->variant_first, row->variant_end);
+    r.has_failure =
+        k->candidate != NULL && k->played != NULL && shrink_timed_reproduce(k, 0, row->variants);
     budget.limit = 2 * a->budget.limit;
     if (r.has_failure) shrink_timed_run(k);
     s = session_end(a);

@@ -13,3 +13,12 @@ def test_a_shorter_run_replaces_the_finding_with_any_number_of_workers(sim):
     sim.still_fails("one/*.scn")
     sim.run(f"run {OPTIONS} --seed {seed} -j 3 --out three", 1)
     assert sim.shell("cat three/*.scn").out == scenario
+
+
+def test_a_shorter_run_has_the_least_value_of_an_option(sim):
+    options = "--node ./full_queue.so --profile calm --nodes 3 --steps 2000 --set queue=100"
+    seed = sim.search(options, "panic/panicked/the-queue-is-full", 2)["seed"]
+    sim.run(f"run {options} --seed {seed} -j 1 --out found", 1)
+    scenario = sim.shell("cat found/*.scn").out
+    assert "set option queue 3" in scenario and len(scenario.splitlines()) <= 30
+    sim.still_fails("found/*.scn")

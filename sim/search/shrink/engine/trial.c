@@ -190,6 +190,13 @@ static bool is_at_file_limit(const struct signature *f) {
     return strstr(f->sentence, LIMIT_WORDS) != NULL;
 }
 
+static void note_near_miss(struct near_miss *best, const struct trial *t) {
+    const struct signature *f = &t->failure;
+    if (!f->is_found || f->signal_number != 0 || f->check == CHECK_PROGRESS) return;
+    if (!best->failure.is_found || t->steps < best->steps)
+        *best = (struct near_miss){*f, t->index, t->steps};
+}
+
 /* Returns true if the search continues. */
 static bool decide(void *context, const void *state) {
     struct search *s = context;
@@ -201,6 +208,7 @@ static bool decide(void *context, const void *state) {
     bool is_best = is_wanted && (series->accept == NULL || series->accept(series->context, t));
     if (is_best) s->accepted = t->index;
     else reject(s->trials, t->hash);
+    if (!is_wanted) note_near_miss(&s->trials->near_miss, t);
     count_trial(s->trials, series->budget, t);
     return !is_best && !is_over(s);
 }
@@ -243,6 +251,7 @@ size_t trials_search(struct trials *t, const struct trial_series *series, size_t
                      size_t end) {
     struct search s = {.trials = t, .series = series, .next = first, .end = end, .accepted = end};
     const size_t trial_size = sizeof(struct trial) + series->data_size;
+    t->near_miss.failure.is_found = false;
     if (t->worker_count == 0) search_here(&s, trial_size);
     else search_in_workers(&s, trial_size);
     return s.accepted;

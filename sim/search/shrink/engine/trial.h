@@ -67,6 +67,12 @@ struct trials {
     void *context;
 
     uint64_t replays, steps;
+    /* The shortest candidate of the last search that had another violation than the wanted one. A stall does not count. */
+    struct near_miss {
+        struct signature failure; /* It is not found if there was none. */
+        size_t index;
+        uint64_t steps;
+    } near_miss;
 
     /* Private. */
     struct worker_set workers;

@@ -2,8 +2,9 @@
 #include "short_runs.h"
 
 #include "base/common/hash.h"
+#include "least_amounts.h"
 
-/* Few steps rarely fill a log, so every other run takes its snapshots sooner. */
+/* Few steps rarely fill a log or a batch, so every other run has smaller limits. */
 void short_runs_draw(const struct short_runs *runs, struct short_run run,
                      struct cluster_config *config, struct choices *choices) {
     enum { SOON_COMPACT_AFTER = 2 };
@@ -12,6 +13,8 @@ void short_runs_draw(const struct short_runs *runs, struct short_run run,
     config->warm_up = 0;
     if (run.seed % 2 == 1 && config->compact_after > SOON_COMPACT_AFTER)
         config->compact_after = SOON_COMPACT_AFTER;
+    if (run.seed % 2 == 1 && !runs->keeps_options)
+        least_amounts_choose(runs->impl, &config->options);
     choices_random(choices, run.seed, &runs->choices->u.random.probabilities, NULL);
 }
 

@@ -2,7 +2,7 @@
  *
  * Some long runs hardly shrink, because each of their packets and timers depends on all earlier ones.
  * Another run with the same failure often does. A run is far more likely to have that failure if it
- * keeps the settings and the fault rates of the first one, so only its random seed and its length differ.
+ * keeps the settings and the fault rates of the first one, so only its random seed, its length and some limits differ.
  * The shortest runs come first, and each length gets an equal share of the work. */
 #ifndef SHORT_RUNS_H
 #define SHORT_RUNS_H
@@ -16,11 +16,13 @@ struct short_run {
 
 struct short_runs {
     /* The caller sets these. The pointers are borrowed, and describe the long run. */
+    const struct node_impl *impl;
     const struct cluster_config *config;
     const struct choices *choices; /* They must come from choices_random(). */
     const struct signature *failure;
     uint64_t events;
     bool has_ended_faults; /* It has failed in the liveness phase. */
+    bool keeps_options;    /* Each run has its options of the node. */
     struct budget budget;  /* For all searches together. */
 
     uint64_t tried;

@@ -42,7 +42,8 @@ static struct short_runs begin_runs(uint64_t work_max) {
         failure = execute(&config, choices);
     }
     trials = (struct trials){.simulator = &simulator};
-    return (struct short_runs){.config = &config,
+    return (struct short_runs){.impl = impl,
+                               .config = &config,
                                .choices = &choices,
                                .failure = &failure,
                                .events = simulator.cluster->events,

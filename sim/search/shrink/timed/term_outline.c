@@ -109,7 +109,9 @@ static void follow_role(struct follower *f, node_id id) {
     if (now.role == NODE_CANDIDATE) hide_rivals(f, id);
     if (now.role != NODE_LEADER) return;
     const struct statement *last = &f->out->statements[f->out->statement_count - 1];
-    if (last->form == FORM_TIMEOUT && last->node == id) f->out->statement_count--;
+    /* No message shows that a leader has stepped down, so `elect` alone would not elect it again. */
+    if (last->form == FORM_TIMEOUT && last->node == id && id != f->leader)
+        f->out->statement_count--;
     f->leader = id;
     add_election(f, f->c->clock_us, FORM_ELECT, id);
 }
@@ -250,15 +252,36 @@ static void open_at(struct shrinker *k, struct statement *opening, struct statem
     start->clause_us = 0;
 }
 
-/* An election that nobody has won seldom matters once a later one has a winner. In a variant, it may get one itself. */
-static bool is_of_lost_election(const struct statement *s, const struct statement *end) {
+/* An election that nobody has won seldom matters once a later one has a winner. In a variant, it may get one itself.
+ * But `elect` does nothing if its node still leads, so those that have deposed that node must stay. */
+static bool is_of_lost_election(const struct statement *s, const struct statement *end,
+                                node_id leader) {
     if (s->form != FORM_TIMEOUT && s->form != FORM_CUT_ONE_WAY) return false;
     while (s < end && s->form != FORM_ELECT) s++;
-    return s < end;
+    return s < end && s->node != leader;
 }
 
-/* Short gaps keep the timers of the nodes from starting elections of their own. */
-static size_t edit_variant(struct shrinker *k, const void *context, size_t index) {
+/* A limit of the server is often reached by the writes that the last leader leaves uncommitted. Whether one write
+ * reaches it depends on all earlier entries, but a burst reaches a small limit wherever it begins. So the unused
+ * backlog follows the last write before the last election. */
+static void add_burst(struct shrinker *k, struct statement *opening,
+                      const struct statement *start) {
+    struct statement *const backlog = opening + OPENING_BACKLOG, *last = NULL, *write = NULL;
+    struct statement burst[BACKLOG];
+    for (struct statement *s = opening + OPENING_LENGTH; s < shrink_copy_end(k); s++) {
+        if (s->form == FORM_KV_PUT && s > start) write = s;
+        if (s->form == FORM_ELECT || s->form == FORM_TIMEOUT) last = write;
+    }
+    if (last == NULL) return;
+    memcpy(burst, &k->scenario.statements[backlog - k->candidate], sizeof burst);
+    for (int i = 0; i < BACKLOG; i++) burst[i].node = last->node;
+    memmove(backlog, backlog + BACKLOG, (size_t)(last + 1 - (backlog + BACKLOG)) * sizeof *last);
+    memcpy(last + 1 - BACKLOG, burst, sizeof burst);
+}
+
+/* Short gaps keep the timers of the nodes from starting elections of their own. With bursts, one round in three has a
+ * backlog instead, which a follower misses. */
+static size_t edit_variant(struct shrinker *k, const void *has_bursts, size_t index) {
     static const struct {
         enum form form;
         size_t skipped;
@@ -272,8 +295,10 @@ static size_t edit_variant(struct shrinker *k, const void *context, size_t index
                  start = find_start(k, starts[index % STARTS].form, starts[index % STARTS].skipped);
     const uint64_t longest_us = heartbeat_us * half_heartbeats[round % sizeof half_heartbeats] / 2;
     const bool omits_defeats = k->scenario.statements[start].form == FORM_ELECT && round % 2 == 0;
+    const bool has_burst = *(const bool *)has_bursts && round % 3 != 1;
+    const bool has_backlog = *(const bool *)has_bursts ? !has_burst : index % 2 == 1;
+    node_id leader = k->scenario.statements[start].leader;
     uint64_t random = index;
-    (void)context;
     shrink_copy(k);
     struct statement *opening = k->candidate;
     while (opening->clause != CLAUSE_UNTIL) opening++;
@@ -282,16 +307,23 @@ static size_t edit_variant(struct shrinker *k, const void *context, size_t index
         const uint32_t thirds = round >= 1 ? 1 + random_below(&random, 6) : 3;
         s->clause_us = s->clause_us * thirds / 3;
         if (s->clause_us > longest_us) s->clause_us = longest_us;
-        if (omits_defeats && is_of_lost_election(s, shrink_copy_end(k))) s->form = FORM_REMOVED;
+        if (s->form == FORM_ELECT) leader = s->node;
+        if (omits_defeats && is_of_lost_election(s, shrink_copy_end(k), leader))
+            s->form = FORM_REMOVED;
         if (round >= 2 && random_below(&random, DROPPED_ONE_IN) == 0) s->form = FORM_REMOVED;
     }
-    if (start != 0) open_at(k, opening, k->candidate + start, index % 2 == 1);
+    if (start != 0) open_at(k, opening, k->candidate + start, has_backlog);
     for (int i = 0; i < OPENING_LENGTH && start == 0; i++) opening[i].form = FORM_REMOVED;
+    if (has_burst) add_burst(k, opening, k->candidate + start);
     for (struct statement *s = opening; s < shrink_copy_end(k); s++)
         if (s->form == FORM_ELECT || s->form == FORM_TIMEOUT) s->source = s->leader = 0;
     return shrink_close_gaps(k, k->scenario.statement_count);
 }
 
 bool term_outline_reproduce(struct shrinker *k, size_t first, size_t end) {
-    return shrink_search(k, edit_variant, NULL, first, end) < end;
+    return shrink_search(k, edit_variant, &(bool){false}, first, end) < end;
+}
+
+bool term_outline_reproduce_with_bursts(struct shrinker *k, size_t first, size_t end) {
+    return shrink_search(k, edit_variant, &(bool){true}, first, end) < end;
 }

@@ -19,5 +19,7 @@ bool term_outline_write(struct player *p, struct simulator *simulator,
                         const struct recording *recording, struct scenario *out);
 /* Like shrink_timed_reproduce(), for such an outline. The first variants are its last terms. */
 bool term_outline_reproduce(struct shrinker *k, size_t first, size_t end);
+/* The same for a server with small limits, which each variant tries to reach with a few more writes. */
+bool term_outline_reproduce_with_bursts(struct shrinker *k, size_t first, size_t end);
 
 #endif
