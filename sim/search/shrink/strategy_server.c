@@ -95,7 +95,8 @@ static void shrink_outline(struct session *a, const struct recording *run, struc
     start.shares_budget = true;
     start.uses_near_miss = !session_has_best(a, SESSION_READABLE_MAX);
     if (!wire_shows_roles(a->simulator.cluster) ||
-        !term_outline_write(&a->shrinker.player, &a->simulator, run, &start.scenario))
+        !term_outline_write(&a->shrinker.player, &a->simulator, run,
+                            start.reproduce == term_outline_reproduce_with_bursts, &start.scenario))
         return;
     if (start.options != NULL) set_options(&start.scenario, start.options);
     shrink_start(a, start);

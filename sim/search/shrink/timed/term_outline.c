@@ -25,6 +25,7 @@ struct follower {
     const struct cluster *c;
     struct scenario *out;
     uint64_t cited_step;      /* The first step that the finding cites. */
+    bool is_for_bursts;       /* As in term_outline_write(). */
     node_id leader;           /* The last one. */
     wire_id seen;             /* The last message that it has read. */
     struct wire_message news; /* The last message that a fault may follow. */
@@ -110,8 +111,8 @@ static void follow_role(struct follower *f, node_id id) {
     if (now.role != NODE_LEADER) return;
     const struct statement *last = &f->out->statements[f->out->statement_count - 1];
     /* No message shows that a leader has stepped down, so `elect` alone would not elect it again. */
-    if (last->form == FORM_TIMEOUT && last->node == id && id != f->leader)
-        f->out->statement_count--;
+    const bool keeps_timeout = f->is_for_bursts && id == f->leader;
+    if (last->form == FORM_TIMEOUT && last->node == id && !keeps_timeout) f->out->statement_count--;
     f->leader = id;
     add_election(f, f->c->clock_us, FORM_ELECT, id);
 }
@@ -180,11 +181,12 @@ static void fill_opening(const struct kv_history *h, struct statement *opening) 
 
 /* The gaps of the run had its latencies, so the outline has their mean. */
 bool term_outline_write(struct player *p, struct simulator *simulator,
-                        const struct recording *recording, struct scenario *out) {
+                        const struct recording *recording, bool is_for_bursts,
+                        struct scenario *out) {
     const struct scenario *from = &recording->scenario;
     const struct violation *v = &recording->failure.violation;
     const struct play_options options = {.seed = setup_seed(from), .is_lenient = true};
-    struct follower f = {simulator->cluster, out,
+    struct follower f = {simulator->cluster, out, .is_for_bursts = is_for_bursts,
                          .cited_step = v->evidence_count > 0 && v->evidence[0].step != 0
                                            ? v->evidence[0].step
                                            : UINT64_MAX};
@@ -253,7 +255,7 @@ static void open_at(struct shrinker *k, struct statement *opening, struct statem
 }
 
 /* An election that nobody has won seldom matters once a later one has a winner. In a variant, it may get one itself.
- * But `elect` does nothing if its node still leads, so those that have deposed that node must stay. */
+ * But `elect` does nothing if its node still leads, so those that precede a new term of `leader` stay; it may be 0. */
 static bool is_of_lost_election(const struct statement *s, const struct statement *end,
                                 node_id leader) {
     if (s->form != FORM_TIMEOUT && s->form != FORM_CUT_ONE_WAY) return false;
@@ -295,8 +297,9 @@ static size_t edit_variant(struct shrinker *k, const void *has_bursts, size_t in
                  start = find_start(k, starts[index % STARTS].form, starts[index % STARTS].skipped);
     const uint64_t longest_us = heartbeat_us * half_heartbeats[round % sizeof half_heartbeats] / 2;
     const bool omits_defeats = k->scenario.statements[start].form == FORM_ELECT && round % 2 == 0;
-    const bool has_burst = *(const bool *)has_bursts && round % 3 != 1;
-    const bool has_backlog = *(const bool *)has_bursts ? !has_burst : index % 2 == 1;
+    const bool adds_writes = *(const bool *)has_bursts;
+    const bool has_burst = adds_writes && round % 3 != 1;
+    const bool has_backlog = adds_writes ? !has_burst : index % 2 == 1;
     node_id leader = k->scenario.statements[start].leader;
     uint64_t random = index;
     shrink_copy(k);
@@ -308,7 +311,7 @@ static size_t edit_variant(struct shrinker *k, const void *has_bursts, size_t in
         s->clause_us = s->clause_us * thirds / 3;
         if (s->clause_us > longest_us) s->clause_us = longest_us;
         if (s->form == FORM_ELECT) leader = s->node;
-        if (omits_defeats && is_of_lost_election(s, shrink_copy_end(k), leader))
+        if (omits_defeats && is_of_lost_election(s, shrink_copy_end(k), adds_writes ? leader : 0))
             s->form = FORM_REMOVED;
         if (round >= 2 && random_below(&random, DROPPED_ONE_IN) == 0) s->form = FORM_REMOVED;
     }
