@@ -28,3 +28,9 @@ def test_the_finding_of_a_mutant_has_the_core_as_its_reference(sim):
 def test_a_mixed_cluster_with_a_library_cannot_be_played(sim):
     sim.build("forgetful")
     assert_cannot_play(sim, "mixed.scn")
+
+
+def test_the_command_of_a_report_names_its_library(sim):
+    Path("idle.scn").write_text("run 1s\n")
+    sim.run("report idle.scn --node ./forgetful.so -o idle.html", None)
+    assert "replay idle.scn --node ./forgetful.so" in Path("idle.html").read_text()

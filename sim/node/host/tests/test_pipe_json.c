@@ -65,3 +65,15 @@ Test(pipe_json, rejects_each_prefix_of_a_line_and_each_zero_byte) {
         free(line), free(with_zero);
     }
 }
+
+Test(pipe_json, rejects_more_numbers_than_there_is_room_for) {
+    uint64_t numbers[HOST_NODE_MAX + 1];
+    char line[256], *end = stpcpy(line, "{\"match\":[0");
+    for (int count = 2; count <= HOST_NODE_MAX + 2; count++) {
+        end = stpcpy(end, ",0");
+        stpcpy(end, "]}");
+        struct pipe_object o = open_line(line);
+        pipe_numbers(&o, "match", UINT64_MAX, numbers);
+        cr_expect_eq(pipe_object_close(&o), count <= HOST_NODE_MAX + 1, "%d numbers", count);
+    }
+}
