@@ -15,6 +15,7 @@ echo 'not counted' | tee tree/CHANGELOG.md >tree/released/old.md
 echo 'one two' >tree/page.md
 printf '%s\n' 'one two' '| three |four|five|' '|---|--:|---|' '```' '| eight |' '```' >tree/README.md
 words 0 "2 pages, 12 words"
+prints "the manual: 1 pages, 5 words of prose"
 
 seq 800 >tree/README.md
 words 0 "2 pages, 802 words"

@@ -1,6 +1,7 @@
-"""words.py [DIRECTORY] - checks the length of the README, and prints that of all Markdown pages together.
+"""words.py [DIRECTORY] - checks the length of the README, and prints that of all Markdown pages, and of the manual.
 
 A word is what `wc -w` counts, in code blocks too. Only the bars of a table and the rule below its head are left out.
+The manual is the pages for users, and only its prose counts.
 """
 
 import re
@@ -10,10 +11,11 @@ from pathlib import Path
 from markdown import ROOT, all_pages, prose, read_lines
 
 README_MAX = 800
+MANUAL = ["README.md", "docs/README.md", "docs/guide/*.md", "docs/topics/*.md", "docs/reference/*.md", "docs/evidence/*.md",
+          "scenarios/README.md", "adapters/README.md"]
 
 
-def count(page: Path) -> int:
-    lines = read_lines(page)
+def count(lines: list[str]) -> int:
     words = 0
     for line, text in zip(lines, prose(lines)):
         if not text.lstrip().startswith("|"):
@@ -25,11 +27,12 @@ def count(page: Path) -> int:
 
 def main() -> int:
     root = Path(sys.argv[1]) if len(sys.argv) > 1 else ROOT
-    counts = {str(page.relative_to(root)): count(page) for page in all_pages(root) if page != root / "CHANGELOG.md"}
+    counts = {str(page.relative_to(root)): count(read_lines(page)) for page in all_pages(root) if page != root / "CHANGELOG.md"}
     total = sum(counts.values())
     readme = counts["README.md"]
     problems = [f"README.md: {readme} words, but its budget is {README_MAX}"] if readme > README_MAX else []
-    print(*problems, f"{len(counts)} pages, {total} words", sep="\n")
+    manual = [count(prose(read_lines(page))) for pattern in MANUAL for page in root.glob(pattern)]
+    print(*problems, f"{len(counts)} pages, {total} words", f"the manual: {len(manual)} pages, {sum(manual)} words of prose", sep="\n")
     return 1 if problems else 0
 
 

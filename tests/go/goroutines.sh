@@ -1,5 +1,5 @@
 #!/bin/sh
-# goroutines.sh RAFTSIM - Go nodes with goroutines (docs/topics/goroutines.md) are deterministic, obey raftsim's schedule, leak nothing in a
+# goroutines.sh RAFTSIM - Go nodes with goroutines (sdk/go/goroutines.md) are deterministic, obey raftsim's schedule, leak nothing in a
 # crash, and report their failures. The transcripts in sdk/go/tests/goroutines show the details; see sdk/tests/script_driver.c.
 # suite: all
 # shellcheck source=tests/lib.sh

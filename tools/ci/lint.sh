@@ -2,7 +2,7 @@
 # lint.sh CLANG_TIDY BUILD [--deep] - runs the linter of each language, from the root of the project; ./dev lint installs them.
 # BUILD is a configured build with tests. --deep adds clang's static analyzer, which takes longer than all other checks of C.
 # It also adds the tests in C, and the adapters that Go or Rust can check only after compiling a large library.
-# .ci/unlinted names the files that are left out, most of them tests and scripts that are older than this check.
+# .ci/unlinted names the files that are left out, most of them tests and scripts that do not pass it yet.
 #
 # A linter that has passed runs again only if its tools or the contents of its inputs change (cached.sh). --deep checks everything,
 # so the nightly run notices an input that is not listed here.

@@ -23,14 +23,17 @@ ROOT = Path(__file__).resolve().parents[2]
 CONTENTS = {
     "Guide": ["README.md", "docs/README.md", "docs/guide/*.md"],
     "Topics": ["docs/topics/*.md", "raft/README.md", "examples/README.md", "examples/*/README.md"],
-    "SDKs": ["sdk/README.md", "sdk/*/README.md"],
+    "SDKs": ["sdk/README.md", "sdk/*/README.md", "sdk/go/goroutines.md", "sdk/*/threads/README.md", "sdk/pipe-protocol.md"],
     "Templates": ["sdk/*/template/README.md", "sdk/*/*/template/README.md"],
     "Adapters": ["adapters/README.md", "adapters/*/README.md"],
     "Reference": ["scenarios/README.md", "docs/reference/*.md", "include/README.md"],
+    "Exact rules": ["sim/node/*/README.md", "sim/cluster/*/README.md", "sim/check/rules/**/README.md", "sim/key_value/README.md",
+                    "sim/linux/*/README.md", "sim/run/scenario/**/README.md", "sim/search/*/*.md", "sim/app/output/README.md",
+                    "sim/base/os/confinement/README.md", "fuzz/README.md"],
     "Generated reference": [f"{site_reference.DIRECTORY}/*.md"],
     "Evidence": ["adapters/tables/*.md", "docs/evidence/*.md"],
     "Contributing": ["CONTRIBUTING.md", "ARCHITECTURE.md", "sim/README.md", "sim/*/README.md", "sim/check/properties/*/README.md",
-                     "sim/search/*/README.md", "tests/README.md", "docs/contributing/*.md", "CHANGELOG.md"],
+                     "tests/README.md", "docs/contributing/*.md", "CHANGELOG.md"],
 }
 FENCE = re.compile(r"(?ms)^( *)```(\w*)[^\n]*\n(.*?)^ *```$")
 # A link whose text may contain code, or else code.

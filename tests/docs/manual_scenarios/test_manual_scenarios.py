@@ -3,7 +3,7 @@ import re
 import pytest
 from support import ROOT
 
-PAGES = [*ROOT.glob("*.md"), *ROOT.glob("*/README.md"), *ROOT.glob("sdk/*/*.md"), *ROOT.glob("docs/*/*.md")]
+PAGES = [*ROOT.glob("*.md"), *ROOT.glob("*/README.md"), *ROOT.glob("sdk/*/*.md"), *ROOT.glob("docs/*/*.md"), *ROOT.glob("sim/**/*.md")]
 SCENARIOS = dict(found for page in sorted(PAGES) for found in re.findall(r"(?ms)^```scn (\S+)\n(.*?)^```", page.read_text()))
 TEMPLATE_LACKS = {"set check-quorum on": "check-quorum", "read ": "reads", "add ": "membership", "transfer ": "leadership transfers"}
 

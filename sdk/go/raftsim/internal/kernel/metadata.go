@@ -10,7 +10,7 @@ import (
 
 const (
 	blockSize = 4096
-	diskSize  = 256 << 20 // As docs/reference/files.md says.
+	diskSize  = 256 << 20 // As sim/node/files/README.md says.
 )
 
 func (p caller) statPlace(at place) (raftsim.FileStat, error) {
