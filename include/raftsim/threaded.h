@@ -21,7 +21,7 @@
  *   node's clocks skip that time.
  * - status() and entry() run while all threads wait, and must not block. Their locks always succeed
  *   and take nothing; only a try-lock fails if a thread holds the lock. If they take a lock that a
- *   thread holds for writing, also one of Rust, raftsim defers the status (docs/reference/checks.md).
+ *   thread holds for writing, also one of Rust, raftsim defers the status (sim/node/host/README.md).
  * - shutdown() may join the node's threads. It ends with the host's exit(); that of the C library is a
  *   finding.
  * - stop() is never called. stacks() may be NULL; its text precedes the stacks of the threads.

@@ -70,7 +70,9 @@ enum host_verdict {
 };
 
 enum host_outcome {
-    HOST_OK,       /* A command was applied; a read sees all that this node has applied now. */
+    /* A command was applied. A read sees all that this node has applied now, so reply at the node
+     * that reads its state machine, even if another node got the request. */
+    HOST_OK,
     HOST_REFUSED,  /* The request has not taken effect, and never will. */
     HOST_UNKNOWN,  /* It may still take effect. Never replying means the same. */
     HOST_BY_LEASE, /* HOST_OK for a read that relied on the leader's lease (D 6.4.1). */
@@ -297,8 +299,10 @@ struct host_status {
 /* An entry with neither a command nor voters is a no-op, or anything else that is not applied. */
 struct host_entry {
     uint64_t term;
-    uint64_t command;            /* The id of the command. */
-    struct host_members members; /* The configuration that results from a membership change. */
+    uint64_t command; /* The id of the command. */
+    /* The configuration that results from a membership change. If your entries hold differences,
+     * compute this once, when the entry is appended. */
+    struct host_members members;
 };
 
 enum host_capability {
@@ -313,7 +317,7 @@ enum host_capability {
     /* A leader answers a rejection or an acknowledgement by sending the next entries that the
      * follower lacks at once, not at its next heartbeat. */
     HOST_PROMPT_REPLICATION = 256,
-    /* The node handles an opt-in fault (docs/reference/files.md), so campaigns inject it. */
+    /* The node handles an opt-in fault (docs/reference/fault-model.md), so campaigns inject it. */
     HOST_STRICT_NAMES = 512,     /* Only sync_directory() makes a name durable. */
     HOST_GARBAGE = 1024,         /* A power loss leaves arbitrary bytes in unsynced writes. */
     HOST_FILE_ERRORS = 2048,     /* File calls fail, and the disk fills up. */
@@ -363,7 +367,10 @@ enum host_capability {
     HOST_AT_MOST_ONCE = 1 << 29
 };
 enum host_requirement {
-    HOST_ORDERED_LINKS = 1,  /* Packets are neither reordered nor duplicated, as with TCP. */
+    /* Packets are neither reordered nor duplicated, as with TCP. But there are no connections: a
+     * reply to a request from before a restart reaches the restarted node, so drop it if your
+     * transport would. */
+    HOST_ORDERED_LINKS = 1,
     HOST_FRESH_IDS = 2,      /* A removed node never rejoins under its id. */
     HOST_TWO_VOTERS = 4,     /* The cluster never has a single voter. */
     HOST_EQUAL_OPTIONS = 8,  /* check_quorum is on everywhere. */

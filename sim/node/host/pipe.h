@@ -1,4 +1,4 @@
-/* pipe.h - an implementation of host.h whose nodes live in another program (docs/reference/pipe-protocol.md).
+/* pipe.h - an implementation of host.h whose nodes live in another program (sdk/pipe-protocol.md).
  *
  * Each process of raftsim that starts a node starts the program once, and keeps it for all its runs.
  * If the program fails, its nodes panic, and the next start of a node starts it again. */
