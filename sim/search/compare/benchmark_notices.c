@@ -127,6 +127,7 @@ void benchmark_add_poor_service(const struct poor_service *s, const char *again,
         if (s->figure == FIGURE_TIME) text_add(&t, " ms");
     }
     if (again != NULL) text_add(&t, "; replay %s: ", s->reference_run != NULL ? "both" : "it");
+    else text_add(&t, "; its scenario could not be saved");
     verdict_add(v, EXIT_PASSED, "poor-service", "%s%s", text, again != NULL ? again : "");
 }
 

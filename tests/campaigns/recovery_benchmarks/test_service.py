@@ -61,6 +61,11 @@ def test_the_command_of_a_run_without_an_end_fails(sim):
     assert "1 passed, 1 failed" in sim.shell(warning.partition("replay both: ")[2], 1).out
 
 
+def test_a_scenario_that_cannot_be_saved_is_mentioned(sim):
+    warning, = warnings(sim, "waits_for_all", "--out /proc/none")
+    assert warning.endswith("; its scenario could not be saved")
+
+
 def test_forgotten_requests_are_counted(sim):
     assert [re.search(r"benchmark (.*); replay it", text)[1] for text in warnings(sim, "one_request")] == [
         "follower-writes has 3 unanswered requests", "follower-reads has 3 unanswered requests"]
