@@ -32,7 +32,8 @@ static void add_cell(const struct node_impl *impl, size_t index, struct text *t)
     const struct benchmark_condition *condition = benchmark_condition(index);
     text_add(t, "cluster %u\nset links tcp\nset latency %s\n", benchmark_nodes(impl, index),
              activity->has_fast_links ? "500us..700us" : "3ms..4ms");
-    add_text(t, activity->settings);
+    const bool is_smaller = benchmark_is_costly(impl) && activity->costly_settings != NULL;
+    add_text(t, is_smaller ? activity->costly_settings : activity->settings);
     add_text(t, condition->settings);
 
     text_add(t, "\nsetup \"%s\"\n",

@@ -64,8 +64,10 @@ static const struct benchmark_activity activities[BENCHMARK_ACTIVITY_COUNT] = {
      .steps = {{1, "restart n3\n" AWAIT_RETURN}},
      .elections = 1, .timeouts = 2, .round_trips = 48},
 
+    /* A library may read its file byte by byte, and a program can make only 100,000 calls in one event. */
     {"snapshot", "A follower catches up from a large snapshot", 1, .has_spare_voters = true,
      .settings = "set compact-after 16\nset snapshot 100000\nset chunk 1000\n",
+     .costly_settings = "set compact-after 16\nset snapshot 16000\nset chunk 160\n",
      .absence = "crash n3\nload n1 24\nrun 200ms\n" WRITE("n1", "y=1") "snapshot all\nrun 200ms\n",
      .steps = {{1, "restart n3\n" AWAIT_RETURN}},
      .elections = 1, .timeouts = 2, .round_trips = 100},

@@ -203,9 +203,8 @@ static void add_read(const struct fit *f, struct text *out) {
     const struct scenario *s = f->reader->scenario;
     uint32_t count = 0;
     text_id last = 0;
-    for (const struct statement *line = s->statements; line < s->statements + s->statement_count;
-         line++)
-        if (line->form == FORM_READ) count++, last = line->value;
+    for (size_t i = 0; i < s->statement_count; i++)
+        if (s->statements[i].form == FORM_READ) count++, last = s->statements[i].value;
     if (f->form == FORM_READ || last == 0) text_add(out, "r%u", count + 1);
     else text_add(out, "%s", scenario_text(s, last));
 }
