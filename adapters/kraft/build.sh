@@ -39,6 +39,6 @@ cp target/lib/*.jar "$output.d"
 install -m 755 node.sh "$output"
 # raftsim starts a JVM for every replay. One start of a node now records its classes, which later JVMs load ready-made. The node
 # elects itself, on a disk whose answer to every call is 1. The JVM then fails, because that answer is no event.
-{ cat start.jsonl && yes '{"result":1,"names":[],"bytes":""}'; } |
+{ cat start.jsonl && yes '{"result":1,"names":[],"read":0,"bytes":""}'; } |
     RAFTSIM_PIPE=1 "$output" -XX:ArchiveClassesAtExit=classes.jsa 3<&0 4>"$work/calls" 2>"$work/log" || true
 grep -q '"role":"leader"' "$work/calls" || { tail -n 2 "$work/calls" | cat - "$work/log" >&2 && exit 1; }
