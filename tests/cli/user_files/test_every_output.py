@@ -100,7 +100,7 @@ OUTPUTS = [
              status=0, takes="", setup="mkdir raftsim-out"),
     repeated("run --recheck, lab --recheck, line-coverage --recheck, recheck.c:recheck_end", f"{FINDS} --no-shrink --recheck",
              "raftsim-out/*.failures", takes=""),
-    repeated("benchmark_file.c:benchmark_save", SLOWER, "raftsim-out/*-slow-recovery.scn", 0),
+    repeated("benchmark_file.c:save_run", SLOWER, "raftsim-out/*-slow-recovery.scn", 0),
     repeated("check-node, check-node --out, node_suite.c:node_test_save", "check-node hosted:E03 -j 1", "raftsim-out/*.scn", 3),
     repeated("idle_test.c:add_replay", "check-node ./grows.so -j 1", "raftsim-out/idle-cluster.scn", 0),
     repeated("stored_finding.c:stored_finding_report", "check-node ./dies_of_streak.so -j 1", "raftsim-out/check-*.scn"),

@@ -17,6 +17,7 @@ EVIDENCE = {
     "return": "stopped node started again", "fail": "write fails", "corrupt": "corrupt NODE",
     "corrupt-again": "several corruptions of one disk", "relapse": CRASH, "wipe": "wipe NODE", "unreadable": "disk NODE fail file",
     "upgrade": "upgrade NODE", "replace": "member replaced", "fail-start": "node gets a file error",
+    "error-series": "node gets a file error",
     "interrupt": "recovery interrupted", "interrupt-writes": CRASH, "tear-again": "tear NODE write",
     "client-target": "command refused", "client-forget": "session opened", "client-pause": "clients pause",
     "change": "reconfigure", "operator-target": "change refused", "transfer": "transfer SOURCE -> NODE",
@@ -35,7 +36,7 @@ EVIDENCE = {
 LACKS = {
     "leave and join": ("replace", "library store executable"),
     "decoded messages": ("round-rival crash-voter crash-rivals-voter", "library store"),
-    "a launch after the start": ("fail-start", "library store"),
+    "a launch after the start": ("fail-start error-series", "library store"),
     "a second build": ("upgrade", "library store executable"),
     "HOST_WIPES and HOST_LASTING_ERRORS": ("wipe unreadable", "library store executable"),
     "HOST_DISCONNECTS, HOST_SHUTDOWNS and HOST_TASKS": ("reset shutdown final-shutdown stall", "library store"),
