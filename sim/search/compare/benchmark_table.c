@@ -51,7 +51,7 @@ static const struct benchmark_activity activities[BENCHMARK_ACTIVITY_COUNT] = {
     /* The follower rejects the appends of the new commands. It may time out before the leader reaches it. */
     {"catch-up", "A follower returns after a long absence, and lacks many entries", 1, .has_spare_voters = true,
      .settings = "set window 256\n",
-     .absence = "crash n3\nload n1 128\nrun 200ms\n" WRITE("n1", "y=1") "run 4s\n",
+     .absence = "crash n3\nload n1 128\nrun 2s\n" WRITE("n1", "y=1") "run 2s\n",
      .steps = {{1, "restart n3\n"}, {8, PROPOSE("n1", "z=$")}, {1, AWAIT_RETURN}, {8, AWAIT_WRITE("z=$")}},
      .elections = 1, .timeouts = 1, .round_trips = 128, .may_overload = true},
 
@@ -82,9 +82,10 @@ static const struct benchmark_activity activities[BENCHMARK_ACTIVITY_COUNT] = {
      .steps = {{1, "crash n1\nrun until leader any within 30s\n" WRITE("leader", "y=1")}},
      .elections = 1, .timeouts = 3, .round_trips = 4},
 
-    /* A member that is away lacks these entries all the time. */
+    /* A member that is away lacks these entries all the time. A node that takes commands only at its ticks still has to store
+     * them after `load`, which is slow on slow disks. */
     {"idle", "The cluster has nothing to do", 1,
-     .absence = "load n1 64\nrun 200ms\n",
+     .absence = "load n1 64\nrun 3s\n",
      .steps = {{1, "run 2s\n"}}}};
 
 static const char minority[] = "a faulty minority impairs the service";
