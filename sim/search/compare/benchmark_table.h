@@ -37,7 +37,7 @@ struct benchmark_activity {
     bool has_fast_links;
     const char *settings;
     const char *costly_settings; /* They replace those for a node whose steps are costly. */
-    const char *needs; /* What the probe shows. It completes "needs ...". */
+    const char *needs;           /* What the probe shows. It completes "needs ...". */
     const char *probe, *history, *absence;
     /* Each text is repeated, with the number of the repetition for `$`. */
     struct benchmark_step {
