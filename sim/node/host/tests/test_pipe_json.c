@@ -77,3 +77,12 @@ Test(pipe_json, rejects_more_numbers_than_there_is_room_for) {
         cr_expect_eq(pipe_object_close(&o), count <= HOST_NODE_MAX + 1, "%d numbers", count);
     }
 }
+
+Test(pipe_json, keeps_no_member_of_an_object_with_too_many) {
+    char line[256], *end = stpcpy(line, "{\"a\":0");
+    for (int count = 2; count <= PIPE_MEMBERS_MAX + 1; count++) {
+        end = stpcpy(end, ",\"a\":0");
+        stpcpy(end, "}");
+        cr_expect_eq(open_line(line).count, count <= PIPE_MEMBERS_MAX ? (uint32_t)count : 0);
+    }
+}

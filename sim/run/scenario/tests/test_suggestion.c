@@ -124,3 +124,7 @@ Test(suggestion, every_action_is_found_with_its_words_out_of_order) {
         cr_expect(strstr(suggest(text), example) != NULL, "%s gets\n%s", text, suggest(text));
     }
 }
+
+Test(suggestion, a_word_without_a_digit_does_not_become_the_name_of_a_read) {
+    cr_expect_null(strstr(suggest("banana read n1"), "banana"));
+}
