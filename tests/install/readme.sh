@@ -17,6 +17,6 @@ cp -R /opt/raftsim 'my src 2'
 cd 'my src 2'
 bash /opt/readme.sh
 SCRIPT
-    grep -q '</html>' "$work/$system/home/user/my src 2"/build/mine/raftsim-out/*.html
+    grep -q '</html>' "$work/$system/home/user/my src 2"/raftsim-out/*.html
 done
 echo passed
