@@ -155,12 +155,12 @@ static void print_totals(void) {
 
 /* `raftsim fuzz` names the directories in which the engine saves inputs, and confines its targets. Started by hand, an
  * engine may write anywhere, and start copies of the target. */
-static void confine_node(int argc, char **argv) {
+static void prepare_confinement(int argc, char **argv) {
+    confine_set_loader(is_started_by_raftsim ? CONFINE_LOADER_CALLER : CONFINE_LOADER_FREE_CALLER);
     if (!is_started_by_raftsim) return;
     for (int i = 1; i < argc; i++)
         if (argv[i][0] != '-') writable_add(argv[i], "/");
     writable_add(finding_prefix, "/");
-    confine_enter();
 }
 
 void target_initialize(int argc, char **argv) {
@@ -170,12 +170,13 @@ void target_initialize(int argc, char **argv) {
     target.request = INPUT_REQUEST_DEFAULT;
     accepted = exit_if_null(calloc((size_t)argc + 1, sizeof *accepted));
     for (int i = 1; i < argc; i++) parse_option(argv[i], &checks);
+    prepare_confinement(argc, argv);
     struct node_problem problem;
     const struct node_impl *impl = node_open_argument(target.node, &problem);
     if (impl == NULL) reject("node", target.node, problem.text);
     if (!input_request_parse(target.request, impl, &target.campaign))
         reject("request", target.request, "expected text such as '3..5 lease=0'");
-    confine_node(argc, argv);
+    if (is_started_by_raftsim) confine_enter();
     if (!simulator_new(&target.simulator, impl, checks != 0 ? checks : CHECK_ALL))
         reject("node", target.node, "cannot allocate the simulator");
     atexit(print_totals);

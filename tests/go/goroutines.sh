@@ -103,6 +103,14 @@ expect 2 'this node uses goroutines; build it with: go run raftsim/cmd/buildnode
 must env RAFTSIM="$raftsim" RAFTSIM_SEEDS=1..3 go test .
 exits 0 run --node ./libnode.so --seeds "1..$seeds" --check-determinism
 
+# The runtime serves only the thread that has loaded the library. A fuzz target has no worker, which would load it again.
+printf 'raftsim-bytes 3 abc ./libnode.so\n3..5\n' >input
+build_id=$("$raftsim" --version | sed -n 's/.*build \([^ )]*\).*/\1/p')
+for starter in '' "--build=$build_id"; do
+    command_exits 0 "$(dirname "$raftsim")/fuzz/fuzz_cluster" --node=./libnode.so ${starter:+"$starter"} input
+    has err "raftsim-totals 1 0 "
+done
+
 # Tags of the user reach the compiler, as do its errors.
 printf '//go:build broken\n\npackage main\n\nvar _ = missing\n' >broken.go
 command_exits 1 "../the probe/buildnode" -o broken.so . -- -tags broken

@@ -61,6 +61,8 @@ static int look_up_names(void) {
     return getaddrinfo("localhost", NULL, NULL, &found);
 }
 
+static pthread_t loader;
+
 static int make_call(const char *name, char *path) {
     struct sockaddr_in to = {AF_INET, htons(atoi(getenv("PORT"))), {htonl(INADDR_LOOPBACK)}};
     struct sockaddr_in6 to6 = {AF_INET6, to.sin_port, 0, IN6ADDR_LOOPBACK_INIT};
@@ -87,6 +89,7 @@ static int make_call(const char *name, char *path) {
     CASE("setxattr", setxattr(path, "user.x", "x", 1, 0));
     CASE("through-link", through_link(path));
     CASE("thread", in_thread(path));
+    CASE("as-loader", pthread_equal(pthread_self(), loader) ? unlink(path) : (abort(), 0));
     CASE("shell", system(path) == 0 ? 0 : -1);
     CASE("tmpfile", tmpfile() != NULL ? 0 : -1);
     CASE("io_uring", syscall(425, 1, (char[256]){0}) < 0 && errno == ENOSYS ? 0 : -1);
@@ -107,5 +110,9 @@ static void attempt(const char *moment) {
     if (make_call(getenv("CALL"), getenv("TARGET")) < 0 && getenv("MUST_WORK") != NULL) abort();
 }
 
-__attribute__((constructor)) static void on_load(void) { attempt("load"); }
+__attribute__((constructor)) static void on_load(void) {
+    loader = pthread_self();
+    attempt("load");
+}
+
 __attribute__((destructor)) static void on_unload(void) { attempt("unload"); }

@@ -131,6 +131,11 @@ def test_each_command_confines_the_code(attempt, when, arguments, status):
     assert f"denied call: unlink precious{NO_FILE}" in attempt("unlink", "precious", arguments, status, when).text
 
 
+@pytest.mark.parametrize("arguments", ["bench --quick", "replay elect.scn --no-fork"])
+def test_without_a_worker_the_thread_that_has_loaded_the_library_runs_it(attempt, arguments):
+    assert "denied call: unlink precious" in attempt("as-loader", "precious", f"{arguments} --node ./attempts.so", ABORTED).text
+
+
 def test_raftsim_still_writes_its_own_files(attempt):
     attempt("read", "precious", "replay elect.scn --node ./attempts.so --no-fork --junit junit.xml --dump dump", 0)
     assert "<testsuite" in Path("junit.xml").read_text()

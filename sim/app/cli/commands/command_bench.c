@@ -84,14 +84,13 @@ static void show_checkpoint(const struct checkpoint_measure *m, enum output_form
     }
 }
 
-enum exit_code command_bench(const struct options *o) {
+static enum exit_code measure_and_show(const struct options *o) {
     static const uint32_t sizes[] = {5, 3, 7, 15, 31};
     struct step_measure m = {0};
     struct verdict v = {0};
     bool is_settled = true;
     struct simulator s;
     const struct node_impl *impl = o->common.campaign.impl;
-    confine_enter();
     if (!simulator_new(&s, impl, CHECK_ALL)) {
         fprintf(stderr, "raftsim: cannot allocate the simulator: out of memory\n");
         return EXIT_INTERNAL;
@@ -118,4 +117,20 @@ enum exit_code command_bench(const struct options *o) {
     if (!is_settled)
         warning_print("timings", "the timings vary too much; repeat on an idle machine");
     return results_end_without_counts(&o->common, &v);
+}
+
+struct bench {
+    const struct options *options;
+    enum exit_code status;
+};
+
+static void bench_confined(void *context) {
+    struct bench *b = context;
+    b->status = measure_and_show(b->options);
+}
+
+enum exit_code command_bench(const struct options *o) {
+    struct bench b = {.options = o};
+    confine_call(bench_confined, &b);
+    return b.status;
 }

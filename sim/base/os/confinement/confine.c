@@ -124,10 +124,18 @@ static void prepare_exit(void) {
     if (is_required) confine_thread(GUARD_LOADER, false);
 }
 
+static enum confine_loader loader = CONFINE_LOADER_SECOND_THREAD;
+
+void confine_set_loader(enum confine_loader chosen) { loader = chosen; }
+
 void confine_load(void (*load)(void *context), void *context) {
     if (subprocess_heartbeat() == NULL) {
         if (!deputy.is_started) start_deputy();
-        delegate(load, context, GUARD_LOADER);
+        if (loader == CONFINE_LOADER_CALLER && is_required && !guard_is_on() &&
+            !confine_thread(GUARD_LOADER, true))
+            subprocess_fail();
+        if (loader == CONFINE_LOADER_FREE_CALLER) load(context);
+        else delegate(load, context, GUARD_LOADER);
         atexit(prepare_exit); /* It precedes the functions that the library has registered. */
         return;
     }

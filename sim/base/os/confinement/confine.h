@@ -16,13 +16,23 @@
 #ifndef CONFINE_H
 #define CONFINE_H
 
+/* The thread that has loaded a library must also run its nodes: the runtime of Go's goroutine mode serves only the first thread
+ * that calls it, and makes any other wait forever. */
+enum confine_loader {
+    CONFINE_LOADER_SECOND_THREAD, /* The default. Nodes run in confine_call(), or in a child. */
+    CONFINE_LOADER_CALLER, /* Nodes run after confine_enter(). The first load confines the caller. */
+    CONFINE_LOADER_FREE_CALLER, /* Nodes are loaded and run by the caller, which is never confined. */
+};
+void confine_set_loader(enum confine_loader);
+
 /* Calls a function that loads a library or starts a program, confined. From now on, the functions below confine too. If
  * a library is denied a call outside of a run, this process prints that and exits with status 2. If Linux cannot
  * confine, this prints one warning, and nothing is confined. */
 void confine_load(void (*load)(void *context), void *context);
 /* Calls a function that runs nodes in this process, confined. Signals interrupt it as they would the caller. */
 void confine_call(void (*work)(void *context), void *context);
-/* Confines the calling thread, which runs nodes from now on. A denied call sends it SIGABRT. */
+/* Confines the calling thread, which runs nodes from now on. A denied call sends it SIGABRT.
+ * REQUIRES: this process is a child, or its loader is CONFINE_LOADER_CALLER. */
 void confine_enter(void);
 
 #endif
