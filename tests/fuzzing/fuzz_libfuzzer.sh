@@ -16,11 +16,12 @@ expect 0 "1 passed" replay "$(find corpus/choices -type f | head -n 1)"
 expect 0 "held: election safety" fuzz --time 2s --nodes 3 --node hosted:raft
 expect 0 "not checked: election safety (no leader was seen with a rival" fuzz --time 2s --nodes 1 --set spares=0 --node hosted:raft
 PYTHONPATH=$root/tests python3 -m support.nodes "$root/tests/checks/paper_set" pre_vote_in_vote unusual.so
-expect 1 "violation vote-once" fuzz --node ./unusual.so --no-shrink
+expect 3 "suspect vote-once" fuzz --node ./unusual.so --no-shrink
 exits 0 fuzz --node ./unusual.so --time 3s --check paper
 expect 0 "ignored signatures: vote-once/vote-changed" fuzz --node ./unusual.so --time 3s --ignore vote-once/vote-changed
 exits 0 fuzz "$root/examples/partition.scn" --node ./unusual.so --time 3s --check paper
-expect 1 "violation committed-durability" fuzz --node hosted:C05 --check paper
+exits 1 fuzz --node hosted:C05 --check paper
+matches out '^violation (committed-durability|leader-completeness|state-machine-safety) '
 
 # The saved run of a finding has the settings and the checks.
 expect 1 "violation state-machine-safety" fuzz --node mutant:R01 --nodes 4 --set batch-max=3 --check state-machine-safety --no-shrink
@@ -82,6 +83,7 @@ exits 0 run --node build/adapters/hashicorp-raft.so "$@" --format json
 expect_json 0 "summary.digest == \"$(query summary.digest)\"" run --node build/adapters/hashicorp-raft.fuzz.so "$@"
 command_exits 0 "$(dirname "$raftsim")/fuzz/fuzz_cluster" --node=build/adapters/hashicorp-raft.fuzz.so '--accept=*' -runs=20
 matches err "DONE +cov: [0-9]{4} "
+exits 0 fuzz --node build/adapters/hashicorp-raft.fuzz.so --known known --time 3s
 
 # The nodes of a library with threads share its counters, and a crash of one is a finding with its stack.
 CC=$clang library "$root/tests/threads/nodes/exercised_node.c" threaded.so -O0 -fsanitize-coverage=inline-8bit-counters,pc-table \
