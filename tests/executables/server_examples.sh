@@ -22,6 +22,7 @@ prints 'the acknowledged write is lost'
 # Later versions have fixed these bugs.
 if /usr/sbin/nats-server --version | grep -qF v2.9.10; then
     expect 0 '2 passed' replay "$root/adapters/nats/findings" --node executables/nats.server
+    cp -R "$root/adapters/nats/findings" . # The other entries name these scenarios.
     for signature in election-safety/leads-without-votes promise-durable/accepts-unsent-entry; do
         grep -vF $signature "$root/adapters/nats/known.txt" >others.txt
         expect 1 "explain $signature" run --node executables/nats.server --known others.txt --nodes 3 --seeds 1..100 --no-shrink \
