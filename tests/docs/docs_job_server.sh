@@ -15,5 +15,5 @@ pull_request 0 sed -i 's/HEARTBEAT_S = 0.5, 0.1/HEARTBEAT_S = 0.5, 0.11/' server
 prints " 0 new, " " passed, 0 failed"
 pull_request 1 sed -i 's/\[-self.majority\]/[-1]/' server.py
 prints "violation commit-quorum" " 1 new, "
-command_exits 1 ./raftsim-test sample.server --nodes 3 --time 10s --no-shrink
+command_exits 1 ./raftsim-test sample.server --nodes 3 --time 10s --no-shrink --check commit-quorum
 finish
