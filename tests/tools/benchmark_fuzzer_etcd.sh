@@ -5,10 +5,11 @@
 . "$(dirname "$0")/../lib.sh"
 require python3 go
 
-command_exits 0 "$root/tools/benchmarks/benchmark_fuzzer.py" --trials 0 "$root"/fuzz/rare/*.sed
+set -- "$root/tools/benchmarks/benchmark_fuzzer.py" --raftsim "$raftsim"
+command_exits 0 "$@" --trials 0 "$root"/fuzz/rare/*.sed
 matches out ' 0 of 0 \|$'
 
 printf '%s\n' '# file: raft.go' '# signature: panic/' '/no such line/d' >nothing.sed
-command_exits 1 "$root/tools/benchmarks/benchmark_fuzzer.py" nothing.sed
+command_exits 1 "$@" nothing.sed
 prints 'does not change raft.go'
 finish
