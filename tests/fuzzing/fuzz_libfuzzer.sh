@@ -18,7 +18,9 @@ expect 0 "not checked: election safety (no leader was seen with a rival" fuzz --
 PYTHONPATH=$root/tests python3 -m support.nodes "$root/tests/checks/paper_set" pre_vote_in_vote unusual.so
 expect 3 "suspect vote-once" fuzz --node ./unusual.so --no-shrink
 exits 0 fuzz --node ./unusual.so --time 3s --check paper
-expect 0 "ignored signatures: vote-once/vote-changed" fuzz --node ./unusual.so --time 3s --ignore vote-once/vote-changed
+# If a crash hides the change of the vote, the leader seems to lack that vote.
+expect 0 "ignored signatures: vote-once/vote-changed" fuzz --node ./unusual.so --time 3s --ignore vote-once/vote-changed \
+    --ignore election-safety/too-few-votes
 exits 0 fuzz "$root/examples/partition.scn" --node ./unusual.so --time 3s --check paper
 exits 1 fuzz --node hosted:C05 --check paper
 matches out '^violation (committed-durability|leader-completeness|state-machine-safety) '

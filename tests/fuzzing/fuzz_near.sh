@@ -60,6 +60,16 @@ mkdir -p corpus/actions && cp election.scn corpus/actions
 expect 0 "1..5 nodes" fuzz -j 1 corpus --node ./template.so --time 2s --seed 1
 grep -q '^# fuzz start .*/scenarios/' corpus/actions/start-* || fail "no bundled scenario is in the corpus"
 
+# A start's `check` lines apply only if the user has named the start. This safe node replaces its vote in the write that a crash ends.
+PYTHONPATH=$root/tests python3 -m support.nodes "$root/tests/checks/paper_set" pre_vote_in_vote unusual.so
+for check in election-safety log-matching; do
+    mkdir -p $check/actions
+    printf '%s\n' 'mode manual' "check $check" 'timeout n1' 'deliver n1 -> n2' 'deliver n2 -> n1' 'deliver n1 -> n2' \
+        'crash n2 before save nth 2 keep 1' 'timeout n2' 'restart n2' 'deliver n2 -> n1' | tee $check.scn >$check/actions/start
+    expect 3 "suspect election-safety" fuzz -j 1 $check --node ./unusual.so --ignore vote-once/vote-changed --no-shrink
+done
+expect 1 "violation election-safety" fuzz -j 1 election-safety.scn --node ./unusual.so --ignore vote-once/vote-changed --no-shrink
+
 expect 2 "missing.scn: No such file" fuzz missing.scn
 echo 'crash' >broken.scn
 expect 2 "broken.scn:1:" fuzz mine broken.scn

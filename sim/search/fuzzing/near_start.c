@@ -173,6 +173,7 @@ bool near_start_open(struct near_start *start, const char *text, size_t size,
     start->missing = is_wanted ? find_missing(s, c->impl) : "to be named";
     for (size_t i = 0; i < sizeof replaced / sizeof replaced[0]; i++)
         scenario_remove(s, replaced[i]);
+    if (!is_named) scenario_remove(s, FORM_CHECK);
     scenario_add(s, &(struct statement){.form = FORM_NODE, .value = add_text(s, c->impl->name)});
     if (s->has_failed) exit_if_null(NULL);
     divide(start);

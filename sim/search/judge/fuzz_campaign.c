@@ -247,12 +247,11 @@ static void handle_input(struct fuzzing *f, uint32_t index) {
         stop_with_error(f);
         return;
     }
-    enum fuzzer_target target = target_of(f, index);
-    enum fuzz_replay replay =
-        fuzz_finding_replay(&found, f->options, &f->known, target, fuzzer->finding);
+    const struct failing_input input = {target_of(f, index), fuzzer->finding, is_near(f)};
+    enum fuzz_replay replay = fuzz_finding_replay(&found, f->options, &f->known, input);
     progress_line_clear(&f->line);
     if (replay == FUZZ_REPRODUCED || replay == FUZZ_NOT_REPRODUCED)
-        fuzz_finding_compare(&found, replay, f->options, target, fuzzer);
+        fuzz_finding_compare(&found, replay, f->options, fuzzer);
     switch (replay) {
     case FUZZ_REPRODUCED:
         if (hides_failure(f, fuzzer, &found.outcome))

@@ -60,9 +60,10 @@ static bool replay_plan(struct fuzz_finding *f, bool *has_finding) {
 static bool open_start(struct fuzz_finding *f, const struct common_options *o) {
     char *text;
     size_t size;
-    if (!scenario_load_text(f->path, &f->file.scenario, &text, &size, stderr)) return false;
+    if (!scenario_load_text(f->input.path, &f->file.scenario, &text, &size, stderr)) return false;
     size = near_input_split(text, size, &f->edits);
-    const bool is_open = near_start_open(&f->start, text, size, &o->campaign, true);
+    const bool is_open =
+        near_start_open(&f->start, text, size, &o->campaign, f->input.has_named_start);
     free(text);
     f->file.run = (struct shrink_input){.impl = o->campaign.impl,
                                         .reference = shrink_reference_for(o->campaign.impl),
@@ -120,15 +121,14 @@ static bool replay_actions(struct fuzz_finding *f, const struct common_options *
 }
 
 enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct common_options *o,
-                                     const struct known_list *known, enum fuzzer_target target,
-                                     const char *path) {
+                                     const struct known_list *known, struct failing_input input) {
     struct common_options named = *o;
     named.has_node = false; /* The input names its node, with the upgrade and the state machine. */
     named.machine = named.model = NULL;
-    *f = (struct fuzz_finding){.path = path};
+    *f = (struct fuzz_finding){.input = input};
     tracing_begin(&f->tracing, o);
-    bool is_plan = target == FUZZER_PLANS, has_finding = false;
-    bool is_open = is_plan ? run_file_open(&f->file, &named, path) : open_start(f, o);
+    bool is_plan = input.target == FUZZER_PLANS, has_finding = false;
+    bool is_open = is_plan ? run_file_open(&f->file, &named, input.path) : open_start(f, o);
     if (!is_open) return FUZZ_REPLAY_FAILED;
     f->file.run.known = known;
     f->file.run.named = o->campaign.named;
@@ -137,7 +137,7 @@ enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct common
         return f->exported.is_ruled_out ? FUZZ_RULED_OUT
                : has_finding            ? FUZZ_REPRODUCED
                                         : FUZZ_NOT_REPRODUCED;
-    os_error_print("replay %s", path);
+    os_error_print("replay %s", input.path);
     return FUZZ_REPLAY_FAILED;
 }
 
@@ -156,14 +156,13 @@ void fuzz_finding_close(struct fuzz_finding *f) {
 /* ---- a replay that differs from the target's run ---- */
 
 static void print_further_replays(const struct run_end *first, const struct common_options *o,
-                                  const struct known_list *known, enum fuzzer_target target,
-                                  const char *path) {
+                                  const struct known_list *known, struct failing_input input) {
     enum { REPLAYS = 8 };
     static struct fuzz_finding again;
     uint32_t replays = 1, failures = first->signature[0] != 0;
     bool do_differ = false;
     for (; replays < REPLAYS; replays++) {
-        enum fuzz_replay replay = fuzz_finding_replay(&again, o, known, target, path);
+        enum fuzz_replay replay = fuzz_finding_replay(&again, o, known, input);
         const struct run_end end = outcome_run_end(&again.outcome, replay == FUZZ_REPRODUCED);
         fuzz_finding_close(&again);
         if (replay == FUZZ_REPLAY_FAILED) return;
@@ -185,20 +184,19 @@ static void print_further_replays(const struct run_end *first, const struct comm
 }
 
 void fuzz_finding_compare(const struct fuzz_finding *f, enum fuzz_replay replay,
-                          const struct common_options *o, enum fuzzer_target target,
-                          const struct fuzzer *fuzzer) {
+                          const struct common_options *o, const struct fuzzer *fuzzer) {
     bool has_failed = replay == FUZZ_REPRODUCED, is_known = fuzzer->signature[0] != 0;
     const struct run_end end = outcome_run_end(&f->outcome, has_failed);
     if (has_failed && (!is_known || strcmp(end.signature, fuzzer->signature) == 0)) return;
     if (o->format == OUTPUT_JSON) return;
-    output_printable(stdout, f->path);
+    output_printable(stdout, f->input.path);
     fputs(": not reproduced: the fuzz target failed at this input", stdout);
     if (is_known) fputs(" with ", stdout);
     output_printable(stdout, fuzzer->signature);
     if (has_failed) output_line(stdout, ", but its replay failed with ", end.signature);
     else puts(", but its replay passed");
     output_lines(stdout, "the target's failure", fuzzer->failure);
-    print_further_replays(&end, o, f->file.run.known, target, f->path);
+    print_further_replays(&end, o, f->file.run.known, f->input);
 }
 
 /* ---- the edits that matter ---- */
@@ -306,7 +304,7 @@ bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
                           (is_plan ? save_run(f, found.origin, path) : save_actions(f, path));
     struct text again = text_begin(command, sizeof command);
     if (is_plan) {
-        finding_set(&found.saved_run, is_saved ? path : f->path);
+        finding_set(&found.saved_run, is_saved ? path : f->input.path);
     } else if (is_saved) {
         stored_finding_add_command(o, path, NULL, &again);
         finding_set(&found.scenario, path);

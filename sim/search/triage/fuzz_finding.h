@@ -8,10 +8,16 @@
 #include "search/fuzzing/near_export.h"
 #include "tracing.h"
 
+struct failing_input {
+    enum fuzzer_target target;
+    const char *path;     /* Borrowed. */
+    bool has_named_start; /* As in near_start_open(). */
+};
+
 struct fuzz_finding {
     struct outcome outcome;
     /* Private. */
-    const char *path; /* Borrowed. */
+    struct failing_input input;
     struct run_file file;
     struct choice_list *record; /* NULL for a scenario with edits, which has the next three. */
     struct near_start start;
@@ -28,15 +34,13 @@ enum fuzz_replay {
     FUZZ_REPLAY_FAILED /* The cause was printed, unless it is an interrupt. */
 };
 
-/* Replays an input of that target. Call fuzz_finding_close() whatever the result is. */
+/* Call fuzz_finding_close() whatever the result is. */
 enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct common_options *o,
-                                     const struct known_list *known, enum fuzzer_target target,
-                                     const char *path);
+                                     const struct known_list *known, struct failing_input input);
 /* Prints the failure that the fuzz target has reported for its input, if the replay `f` has not shown
  * the same. Further replays then show whether the node depends on its process. */
 void fuzz_finding_compare(const struct fuzz_finding *f, enum fuzz_replay replay,
-                          const struct common_options *o, enum fuzzer_target target,
-                          const struct fuzzer *fuzzer);
+                          const struct common_options *o, const struct fuzzer *fuzzer);
 /* Saves a reproduced finding in the directory of --out, shrinks it, and shows it.
  * Returns false, after printing why, if it cannot be saved. */
 bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
