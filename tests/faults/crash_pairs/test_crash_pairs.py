@@ -35,8 +35,8 @@ def test_a_correct_node_passes_its_pairs_and_no_other_kind_counts_one(sim, optio
 
 @pytest.mark.full
 def test_a_server_that_trusts_an_unsynced_rename_loses_a_write(sim):
-    """About one seed in five finds it, and the campaign ends there."""
-    finding = sim.json(f"run {server(sim, '')} --profile pairs --seeds 1..50 --no-shrink", None).finding
+    """About one seed in five finds it, and the campaign ends there. The loss can also stall the cluster before a client sees it."""
+    finding = sim.json(f"run {server(sim, '')} --profile pairs --seeds 1..50 --no-shrink --check all,-progress", None).finding
     assert finding["check"] == "key-value" or finding.get("variant") == "copy-differs"
 
 
