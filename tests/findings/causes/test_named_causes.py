@@ -93,7 +93,7 @@ def first_findings(sim, options, last):
     """Only the first finding of a campaign is sure to be repeated with an observer, as one is that the terminal shows."""
     findings, seed = [], 1
     while len(findings) < FINDINGS and seed <= last:
-        result = sim.json(f"run {options} --seeds {seed}..{last} -j 1 --no-shrink", None)
+        result = sim.json(f"run {with_named_checks(options)} --seeds {seed}..{last} -j 1 --no-shrink", None)
         assert result.status in (0, 1, 3), result.text
         if not result.findings:
             break
