@@ -136,7 +136,8 @@ Test(play, takes_lists_and_negations) {
     open_text("mode manual\nelect n1\npropose n1 \"later\"\n");
     play_go(&play, 2);
     cr_assert(!play_take(&play, "expect acknowledged all"));
-    cr_assert(play_take(&play, "propose leader \"x=1\"..\"x=3\""));
+    cr_assert(play_take(&play, "settle")); /* The smallest log allows two uncommitted entries. */
+    cr_assert(play_take(&play, "propose leader \"x=1\"..\"x=2\""));
     cr_assert(play_take(&play, "tick n1 until applied {n2 n3} has all"));
     cr_assert(play_take(&play, "crash n1 kill"));
     cr_assert(play_take(&play, "run until not leader n1"));
