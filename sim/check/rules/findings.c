@@ -49,8 +49,10 @@ bool findings_have_passed(const struct findings *f) {
     return f->passed != NULL && f->passed->violation.is_found;
 }
 
+/* A warning is passed only if it would have ended the run, and not an earlier violation of its step. */
 static bool passes(const struct findings *f, enum message_id message) {
     if (findings_have_passed(f)) return message_table[message].basis == BASIS_USUAL;
+    if (f->violation.is_found && !is_graver(message, f->violation.message)) return false;
     return f->passed != NULL && message_needs_harm(message) &&
            (f->enabled & check_bit(message_table[message].check));
 }
