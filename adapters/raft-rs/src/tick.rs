@@ -78,10 +78,11 @@ impl Server {
     fn leave_explicit_joint(&mut self) {
         let conf = &self.node.store().conf;
         let is_explicit = !conf.voters_outgoing.is_empty() && !conf.auto_leave;
-        if is_explicit && !self.node.raft.has_pending_conf() {
-            if let Err(error) = self.node.propose_conf_change(vec![], ConfChangeV2::default()) {
-                self.host.log(error);
-            }
+        if is_explicit
+            && !self.node.raft.has_pending_conf()
+            && let Err(error) = self.node.propose_conf_change(vec![], ConfChangeV2::default())
+        {
+            self.host.log(error);
         }
     }
 }

@@ -171,8 +171,9 @@ static enum exit_code check_entry(const struct common_options *o, const struct k
     }
     outcome_signature(&stored.outcome, signature);
     const struct circumstances *run = &stored.outcome.result.circumstances;
-    struct known_entry *accepting = known_accepts(entry, signature, run) ? entry : NULL;
-    if (accepting == NULL && entry->migration.may_meet_other_bug)
+    struct known_entry *accepting = NULL;
+    if (known_accepts(entry, signature, run)) accepting = entry;
+    else if (entry->migration.may_meet_other_bug)
         accepting = known_find_signature(list, signature, run);
     if (accepting != NULL) accepting->is_reproduced = true;
     else report_other_failure(o, list, entry, impl, &stored.outcome, v);
