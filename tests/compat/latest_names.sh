@@ -2,7 +2,7 @@
 # latest_names.sh RAFTSIM - every command, option, JSON field and listed name that the latest release shows still exists.
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
-latest=$root/tests/compat/released/3a06f157
+latest=$root/tests/compat/released/97df766b
 
 # Each line has a command and the options of its help.
 while read -r command options; do
@@ -20,10 +20,8 @@ names() {
 
 for file in "$latest"/lists/*; do
     topic=${file##*/}
-    # The changelog has the upgrade step for these names.
-    case $topic in json) removed='confirmed continuation early early_stalls exemption witness' ;; *) removed= ;; esac
     exits 0 list "$topic"
     names out >current
-    equal "$(names "$file" | comm -23 - current | xargs)" "$removed" "the missing names of raftsim list $topic"
+    equal "$(names "$file" | comm -23 - current | xargs)" "" "the missing names of raftsim list $topic"
 done
 finish

@@ -4,7 +4,7 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require make python3
-tar -xzf "$root/tests/compat/released/3a06f157/projects.tar.gz"
+tar -xzf "$root/tests/compat/released/97df766b/projects.tar.gz"
 export RAFTSIM="$raftsim"
 
 # project NAME NODE BUILD TEST - TEST is the command of the project's README, which runs a larger campaign.
@@ -29,8 +29,7 @@ require c++ go cargo java mvn
 unset CARGO_TARGET_DIR
 quick_go_builds
 project cpp ./libnode.so make 'make test'
-# The libstdc++ of conda-forge would wait by the wall clock, which is a real bug of the node. The changelog names this macro.
-project threads ./libnode.so 'make CPPFLAGS=-D_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1' 'make test'
+project threads ./libnode.so make 'make test'
 project go ./libnode.so 'go build -buildmode=c-shared -o libnode.so' 'go test'
 project rust target/debug/libnode.so 'cargo build' 'cargo test'
 project java ./node.sh 'mvn -q compile' 'mvn -q test'

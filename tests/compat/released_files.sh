@@ -12,7 +12,7 @@ for file in "$released"/*/continue; do
     expect_json 0 'summary | [.seed_first, .seed_last] == [21, 40]' run --seeds 1..20 --continue continue
 done
 
-for release in ab5d47ce dabf38cc 2429cd91 5884eeef e3e6a047 b1f9f759 3ba52132 3a06f157; do
+for release in ab5d47ce dabf38cc 2429cd91 5884eeef e3e6a047 b1f9f759 3ba52132 3a06f157 97df766b; do
     expect 0 "$(cat "$released/$release/shards/held.digest")" merge -v "$released/$release"/shards/*.json
 
     # This entry has a condition, and a rate that --update-rates wrote. It accepts the bug of P07, and not another with its signature.
@@ -41,7 +41,7 @@ for base in "$released"/*/base; do
     expect_json $status "summary.base.signatures | length == $count and all(.status == (if .both + .only_node > 0 then \"old\" else \"not-seen\" end))" \
         merge "$base"/old-*.json
     expect 1 "signatures: 2 new, 0 undecided, 0 fixed, 0 old" merge "$base"/new-*.json
-    prints "violation leader-completeness"
+    matches out '(violation |kept ")leader-completeness'
 done
 
 # These campaigns have found the bug of P03.
@@ -60,9 +60,24 @@ prints "leader-completeness/grants-stale-log"
 rm -rf campaign && mkdir campaign && cp "$decoded/campaign.summary" campaign
 exits 0 report campaign
 has campaign/index.html "leader-completeness/grants-stale-log"
-decoded=$released/3a06f157/decoded
-expect 0 "$(cat "$decoded/held.digest")" merge -v "$decoded"/held-*.json
-prints "commits by a quorum (57 cases)" "comparison of checksums 4"
+for decoded in "$released/3a06f157/decoded" "$released/97df766b/decoded"; do
+    expect 0 "$(cat "$decoded/held.digest")" merge -v "$decoded"/held-*.json
+    prints "commits by a quorum (57 cases)" "comparison of checksums 4"
+done
+
+# has_finding DIRECTORY STATUS CONDITION - the finding of its shard meets the condition, and the page of its campaign has the same signature.
+has_finding() {
+    expect_json "$2" "finding | $3" merge "$released/$1/shard.json"
+    signature=$(query finding.signature)
+    rm -rf campaign && mkdir campaign && cp "$released/$1/campaign.summary" campaign
+    exits 0 report campaign
+    has campaign/index.html "$signature"
+}
+has_finding 97df766b/suspect 3 '.kind == "suspect" and .signature == "vote-once/vote-forgotten"'
+has_finding 97df766b/harm 1 '.signature == "commit-quorum/old-term-entry" and .harm_signature == "leader-completeness/elected-without-entry"'
+has_finding 97df766b/denied 1 '.kind == "aborted" and .signature == "aborted/SIGABRT/denied call: unlink"'
+# The entry accepts the finding, but the shard has stopped there.
+expect_json 3 'summary | .known == 1 and .failures == 0' merge "$released/97df766b/denied/shard.json" --known "$released/97df766b/denied/known.txt"
 
 for name in P01 T03; do expect_json 0 '.[0].outcome == "held"' replay "$released/f9b74b4/$name.scn"; done
 # This one expects a false positive: both of its nodes have acknowledged the entry of an earlier term, so the commit is safe.
@@ -81,13 +96,25 @@ expect 3 "does not reproduce the run" report "$released/51d4a56/C01.run" -o page
 expect 3 "nothing to shrink" shrink "$released/51d4a56/C01.run"
 
 # Saved runs with actions end as they did.
-for file in "$released/0.2.0/P01.run" "$released"/*/P03.run "$released/3a06f157/fuzz.run"; do
+for file in "$released/0.2.0/P01.run" "$released"/*/P03.run "$released"/*/fuzz.run; do
     expect_json 1 'finding | .kind == "violation" and .check == "promise-durable"' replay "$file"
 done
 expect 0 'kept "promise-durable/' shrink "$released/0.2.0/P03.run"
 expect 0 "reproduced the expected violation" replay "$released/3a06f157/P03.scn"
+still_fails "$released/97df766b/P03.scn"
 
-# The inputs of this corpus are plans, and scenarios with edits. A plan of another build is undecided if it passes.
-exits 0 replay "$released"/3a06f157/corpus/actions/* --expect pass
-for file in "$released"/3a06f157/corpus/choices/*; do expect 3 "replayed as 'held'" replay "$file"; done
+# The checksum in its last line shows that raftsim has written this scenario, so only an edit keeps it from being replaced.
+cp "$released/97df766b/P03.scn" unedited.scn
+edit unedited.scn edited.scn 's/^heal$/heal  # mine/'
+exits 0 shrink "$released/0.2.0/P03.run" -o unedited.scn
+exits 2 shrink "$released/0.2.0/P03.run" -o edited.scn
+
+# The inputs of these corpora are plans, and scenarios with edits. A plan of another build is undecided if it passes.
+for corpus in "$released/3a06f157/corpus" "$released/97df766b/corpus"; do
+    exits 0 replay "$corpus"/actions/* --expect pass
+    for file in "$corpus"/choices/*; do
+        build=$(head -n 1 "$file" | cut -d ' ' -f 3)
+        if "$raftsim" --version | grep -qF "$build"; then exits 0 replay "$file"; else expect 3 "replayed as 'held'" replay "$file"; fi
+    done
+done
 finish

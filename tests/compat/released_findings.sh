@@ -9,8 +9,8 @@ released=$root/tests/compat/released
 node() { ${CC:-cc} -shared -fPIC -w -D_GNU_SOURCE -I"$root/include" -I"$root/sdk/c/include" -o "$@" || fail "$1 does not build"; }
 
 # `keep` has saved each scenario kept/NAME.scn for the C template with kept_NAME.patch. That of dabf38cc/kept/sync.scn was a test of check-node,
-# which names no rule.
-tar -xzf "$released/3a06f157/projects.tar.gz" c/node.c
+# which names no rule. The template is the same in 3a06f157 and 97df766b.
+tar -xzf "$released/3a06f157/template.tar.gz" c/node.c
 node template.so c/node.c
 for name in vote commit sync; do
     apply_patch kept_$name --output $name.c c/node.c
@@ -22,6 +22,27 @@ for kept in "$released"/*/kept; do
     expect 1 "violation commit-quorum" replay --node ./commit.so "$kept/commit.scn"
     expect 1 "violation promise-durable" replay --node ./sync.so "$kept/sync.scn" --check all,promise-durable
 done
+
+# The leader of commit.so breaks an early warning, whose harm the scenario shows.
+harm=$released/97df766b/harm
+expect 1 '"signature":"commit-quorum/old-term-entry"' replay "$harm/finding.run" --node ./commit.so --format json
+expect 1 "leader-completeness/elected-without-entry" replay "$harm/finding.scn" --node ./commit.so --format json
+
+# This node is safe, so its finding is a suspect.
+suspect=$released/97df766b/suspect
+apply_patch clears_vote --output clears_vote.c c/node.c
+node clears_vote.so clears_vote.c
+expect 3 "suspect vote-once" replay "$suspect/finding.run" --node ./clears_vote.so
+still_fails "$suspect/finding.scn" "$suspect/kept.scn" --node ./clears_vote.so
+expect 0 "continued past a harmless finding" run --node ./clears_vote.so --seeds 1..5 --known "$suspect/known.txt"
+
+# The node of these files has tried to delete a real file. They open with a node that does not.
+denied=$released/97df766b/denied
+for file in "$denied/finding.run" "$denied/finding.scn" "$denied/kept.scn"; do
+    "$raftsim" replay "$file" --node ./template.so >out 2>err
+    case $? in 0 | 3) ;; *) fail "$file does not open: $(cat err)" ;; esac
+done
+exits 0 run --node ./template.so --seeds 1..5 --known "$denied/known.txt"
 
 # This node votes for a candidate with an outdated log.
 tar -xzf "$released/f0943179/toy.tar.gz"

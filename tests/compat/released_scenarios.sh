@@ -34,6 +34,11 @@ release e3e6a047 8
 release b1f9f759 3
 release 3ba52132 3
 release 3a06f157 6
+release 97df766b 5
+
+# These are the scenarios that the manual of that release shows, in scenarios/README.md.
+tar -xzf "$root/tests/compat/released/97df766b/cookbook.tar.gz"
+for node in raft hosted:raft; do expect 0 '14 passed, 0 failed' replay cookbook --node $node; done
 
 sed 's/|.*//; s,^,f9b74b4/,' edits | sort -u >listed
 for file in $(sort failed | comm -13 listed -); do fail "$file no longer passes: $("$raftsim" replay "$file" | head -n 3)"; done

@@ -18,11 +18,15 @@ release() {
 # stays_red NAME NODE SIGNATURE - the kept test fails with its signature.
 stays_red() { expect 1 "$3" replay "$released/servers/$1-kept.scn" --node "$2" --format json; }
 
-# reproduces NAME NODE SIGNATURE - so do the saved run and the shrunk scenario.
+# reproduces NAME NODE SIGNATURE - so do the saved run and the shrunk scenario, which is itself a kept test from 0.12.0 on.
 reproduces() {
     stays_red "$@"
     expect 1 "$3" replay "$released/servers/$1.run" --node "$2" --format json
-    expect 0 'reproduced the expected violation' replay "$released/servers/$1.scn" --node "$2"
+    if grep -q '^kept ' "$released/servers/$1.scn"; then
+        expect 1 "$3" replay "$released/servers/$1.scn" --node "$2" --format json
+    else
+        expect 0 'reproduced the expected violation' replay "$released/servers/$1.scn" --node "$2"
+    fi
 }
 
 # opens NAME NODE - these two files repeat one run, which depends on the version of the server's runtime.
@@ -34,23 +38,23 @@ opens() {
 }
 
 # This store of host.h includes the C template. Two variables select its bug.
-tar -xzf "$root/tests/compat/released/3a06f157/projects.tar.gz" c/node.c
+tar -xzf "$root/tests/compat/released/3a06f157/template.tar.gz" c/node.c
 library "$data/kv_store.c" kv_store.so -O0 -I"$root/sdk/c/include" -Ic
-for commit in e3e6a047 b1f9f759 3ba52132 3a06f157; do
+for commit in e3e6a047 b1f9f759 3ba52132 3a06f157 97df766b; do
     release $commit
     cp ../kv_store.so .
     export STORE='' BUG=''
     exits 0 replay "$released/servers/stale-get-kept.scn" --node ./kv_store.so
     STORE=plain BUG=stale-get
     reproduces stale-get ./kv_store.so key-value/not-linearizable
-    [ $commit != 3a06f157 ] || continue
+    [ -e "$released/servers/watch-skips-snapshot.run" ] || continue
     STORE='' BUG=''
     exits 0 replay "$released/servers/watch-skips-snapshot-kept.scn" --node ./kv_store.so
     BUG=watch-skips-snapshot
     reproduces watch-skips-snapshot ./kv_store.so key-value/watch-skips-change
 done
 
-# This executable never syncs. Its source is the same in 3ba52132 and 3a06f157.
+# This executable never syncs. Its source is the same from 3ba52132 to 97df766b.
 for commit in e3e6a047 b1f9f759 3ba52132; do
     release $commit
     tar -xzf "$released/executables.tar.gz" tests/executables/programs/store.c
@@ -58,8 +62,10 @@ for commit in e3e6a047 b1f9f759 3ba52132; do
     cp "$root/tests/compat/released/3a06f157/servers/unsynced.server" .
     reproduces unsynced unsynced.server key-value/not-linearizable
 done
-released=$root/tests/compat/released/3a06f157
-reproduces unsynced unsynced.server key-value/not-linearizable
+for commit in 3a06f157 97df766b; do
+    released=$root/tests/compat/released/$commit
+    reproduces unsynced unsynced.server key-value/not-linearizable
+done
 
 # This is the server of `new-node server`, whose leader answers a get from its own copy.
 for commit in e3e6a047 b1f9f759; do

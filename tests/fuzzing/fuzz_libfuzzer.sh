@@ -51,11 +51,13 @@ for release in 51d4a56 f9b74b4 2ea235f; do
     matches heads "^raftsim-bytes [12] "
     matches heads "^raftsim-bytes 3 "
 done
-cp -r "$root/tests/compat/released/3a06f157/corpus" 3a06f157
-command_exits 0 "$(dirname "$raftsim")/fuzz/fuzz_cluster" --request=1..5 3a06f157/choices/*
-has err "raftsim-totals 2 0 "
-command_exits 0 "$(dirname "$raftsim")/fuzz/fuzz_actions" 3a06f157/actions/*
-has err "raftsim-totals 2 0 "
+for release in 3a06f157 97df766b; do
+    cp -r "$root/tests/compat/released/$release/corpus" $release
+    command_exits 0 "$(dirname "$raftsim")/fuzz/fuzz_cluster" --request=1..5 $release/choices/*
+    has err "raftsim-totals 2 0 "
+    command_exits 0 "$(dirname "$raftsim")/fuzz/fuzz_actions" $release/actions/*
+    has err "raftsim-totals 2 0 "
+done
 
 # is_guided LIBRARY - the program loads the library without a warning, and libFuzzer gets its counters.
 is_guided() {
