@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>raftsim</groupId>
   <artifactId>raftsim</artifactId>
-  <version>0.12.0</version>
+  <version>0.13.0</version>
   <description>Connects a Raft implementation to raftsim, a deterministic simulator</description>
   <licenses>
     <license>
