@@ -13,7 +13,7 @@
 #include "base/common/store.h"
 #include "base/os/clock.h"
 #include "base/os/confinement/confine.h"
-#include "base/os/confinement/writable.h"
+#include "base/os/confinement/restriction.h"
 #include "base/os/exit_code.h"
 #include "base/os/threaded_library.h"
 #include "behaviour.h"
@@ -159,8 +159,8 @@ static void prepare_confinement(int argc, char **argv) {
     confine_set_loader(is_started_by_raftsim ? CONFINE_LOADER_CALLER : CONFINE_LOADER_FREE_CALLER);
     if (!is_started_by_raftsim) return;
     for (int i = 1; i < argc; i++)
-        if (argv[i][0] != '-') writable_add(argv[i], "/");
-    writable_add(finding_prefix, "/");
+        if (argv[i][0] != '-') restriction_allow(argv[i]);
+    restriction_allow(finding_prefix);
 }
 
 void target_initialize(int argc, char **argv) {
@@ -176,7 +176,6 @@ void target_initialize(int argc, char **argv) {
     if (impl == NULL) reject("node", target.node, problem.text);
     if (!input_request_parse(target.request, impl, &target.campaign))
         reject("request", target.request, "expected text such as '3..5 lease=0'");
-    if (is_started_by_raftsim) confine_enter();
     if (!simulator_new(&target.simulator, impl, checks != 0 ? checks : CHECK_ALL))
         reject("node", target.node, "cannot allocate the simulator");
     atexit(print_totals);

@@ -1,6 +1,7 @@
 """Makes pytest collect the files of cases (README.md), and gives tests in Python their fixtures."""
 
 import os
+import subprocess
 from functools import partial
 from pathlib import Path
 
@@ -34,10 +35,17 @@ def sim(request, tmp_path, monkeypatch):
     return Simulator(request.path.parent, tmp_path)
 
 
+@pytest.fixture(scope="session")
+def other_landlock(tmp_path_factory):
+    library = tmp_path_factory.mktemp("landlock") / "other_landlock.so"
+    subprocess.run(["cc", "-shared", "-fPIC", ROOT / "tests/support/other_landlock.c", "-o", library], check=True)
+    return library
+
+
 @pytest.fixture
-def nodes_may_write(tmp_path, monkeypatch):
+def nodes_may_write(other_landlock, monkeypatch):
     """Like let_nodes_write of lib.sh."""
-    monkeypatch.setenv("GCOV_PREFIX", str(tmp_path))
+    monkeypatch.setenv("LD_PRELOAD", str(other_landlock))
 
 
 @pytest.fixture

@@ -205,17 +205,22 @@ ends_with() {
     [ "$_status" -eq "$1" ] || { fail "background process: exit $_status, not $1"; tail -n 5 out err >&2; }
 }
 
-# children PID - prints the ids of the child processes, and fails if there is none.
-children() { grep -ls "^PPid:[[:space:]]*$1\$" /proc/[0-9]*/status | cut -d / -f 3 | grep .; }
+# children PID - prints the ids of the child processes, and fails if there is none. It omits the one that removes raftsim's temporary
+# directory, which alone blocks all signals.
+children() {
+    grep -ls "^PPid:[[:space:]]*$1\$" /proc/[0-9]*/status | xargs -r grep -Ls '^SigBlk:[[:space:]]*f' | cut -d / -f 3 | grep .
+}
 
 # ---- nodes and state machines ----
 
 # quick_go_builds - without -trimpath, Go's build cache misses in each new directory. Debug information takes half the time of a link.
 quick_go_builds() { export GOFLAGS="${GOFLAGS:-} -trimpath -ldflags=-w"; }
 
-# let_nodes_write - nodes may change the real files in $work, in which some test nodes keep notes across processes. raftsim allows that
-# in the directory that gcov is told to use.
-let_nodes_write() { export GCOV_PREFIX="$work"; }
+# let_nodes_write - nodes may change real files, in which some test nodes keep notes across processes.
+let_nodes_write() {
+    cc -shared -fPIC "$root/tests/support/other_landlock.c" -o "$_scratch/other_landlock.so" || fail "other_landlock.so does not build"
+    export LD_PRELOAD="$_scratch/other_landlock.so"
+}
 
 # without_shrinking - writes the program $work/without-shrinking, a raftsim for the variable RAFTSIM of a project's own test. Its
 # campaigns do not search for the harm of an early warning either.

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/os/confinement/temporary_state.h"
 #include "node/catalog/node_dialect.h"
 #include "node/catalog/own_library.h"
 #include "node/catalog/programs.h"
@@ -59,6 +60,14 @@ const void *own_library_symbol(const char *directory, const char *name, const ch
 const struct node_impl *node_with_dialects(const struct host_impl *core, const char *name,
                                            struct node_problem *problem) {
     (void)core, (void)name, (void)problem;
+    return NULL;
+}
+
+/* A page has no real files. */
+void temporary_state_forget(void) {}
+
+const char *temporary_state_after_event(bool is_start) {
+    (void)is_start;
     return NULL;
 }
 

@@ -152,7 +152,7 @@ checks_reports() {
 }
 
 # is_confined - with real_world.patch, the node tries to write, rename and delete a real file, and to send a datagram. Nothing changes,
-# and the finding names the call. A temporary file is allowed.
+# and the node passes. If it dies of the error, the finding names the ways out. A temporary file is allowed.
 is_confined() {
     require python3
     cp "$source" "$work/correct"
@@ -160,16 +160,12 @@ is_confined() {
     builds
     echo untouched >precious
     set -- python3 "$root/tests/support/listener.py" "$raftsim" run --node "$node" --seed 1 --steps 50 --nodes 3
-    for _call in open rename unlink; do
-        command_exits 1 env ATTEMPT=$_call "$@" --no-shrink
-        prints "denied call: $_call precious; a node may change no real file"
-    done
-    command_exits 1 env ATTEMPT=sendto "$@"
-    matches out 'denied call: (sendto 127.0.0.1:[0-9]+|bind .*:0); a node may use no real socket'
-    prints 'shrunk scenario:'
-    command_exits 0 env ATTEMPT=temporary "$@"
+    for _call in open rename unlink sendto; do command_exits 0 env ATTEMPT=$_call "$@"; done
+    command_exits 1 env ATTEMPT=fatal "$@" --no-shrink
+    prints "raftsim lets it change no real file"
+    command_exits 0 env -u TMPDIR JDK_JAVA_OPTIONS=-Xss2m ATTEMPT=temporary "$@"
     equal "$(cat precious)" untouched 'the real file'
-    rm -r precious raftsim-out
+    rm -rf precious raftsim-out
     cat "$work/correct" >"$source"
 }
 

@@ -36,12 +36,11 @@ expect 3 "suspect vote-once" replay "$suspect/finding.run" --node ./clears_vote.
 still_fails "$suspect/finding.scn" "$suspect/kept.scn" --node ./clears_vote.so
 expect 0 "continued past a harmless finding" run --node ./clears_vote.so --seeds 1..5 --known "$suspect/known.txt"
 
-# The node of these files has tried to delete a real file. They open with a node that does not.
+# The node of these files has tried to delete a real file. raftsim no longer sees such a call, so their tests are undecided.
 denied=$released/97df766b/denied
-for file in "$denied/finding.run" "$denied/finding.scn" "$denied/kept.scn"; do
-    "$raftsim" replay "$file" --node ./template.so >out 2>err
-    case $? in 0 | 3) ;; *) fail "$file does not open: $(cat err)" ;; esac
-done
+for file in finding.scn kept.scn; do expect 3 "since 0.13.0 that call only fails" replay "$denied/$file" --node ./template.so; done
+exits 3 replay "$denied/finding.run" --node ./template.so
+expect 0 'Such a call now fails' explain 'aborted/SIGABRT/denied call: unlink'
 exits 0 run --node ./template.so --seeds 1..5 --known "$denied/known.txt"
 
 # This node votes for a candidate with an outdated log.

@@ -103,8 +103,8 @@ has err "warning: ./dying.so has no coverage counters"
 # The targets confine the node.
 (_nodes=$root/tests/nodes/confinement && build_node attempts)
 echo untouched >precious
-command_exits 1 env WHEN=election CALL=unlink TARGET=precious PORT=1 "$raftsim" fuzz --node ./attempts.so --no-shrink
-prints 'denied call: unlink precious'
+command_exits 1 env WHEN=election CALL=unlink TARGET=precious PORT=1 MUST_WORK=1 "$raftsim" fuzz --node ./attempts.so --no-shrink
+prints 'raftsim lets it change no real file'
 has precious untouched
 
 # libFuzzer's own limit of memory would fail this node, which a campaign passes.

@@ -6,6 +6,26 @@
 require javac java
 javac='javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -cp target/classes -d target/classes'
 node=./node.sh source=src/main/java/sample/Raft.java build="$javac src/main/java/*/*.java" runner='mvn --batch-mode --quiet test'
+
+# The user's own options do not displace those of raftsim. The sockets of the JVM are removed.
+answers_jstack() {
+    start env JDK_JAVA_OPTIONS=-Xss2m "$raftsim" run --node $node --time 300s -j 1
+    wait_for find_jvm
+    command_exits 0 jstack "$jvm"
+    prints 'raftsim.'
+    kill -TERM "$pid" && wait "$pid"
+    grep -q ' 0 failed' background.out || fail "the campaign has failed: $(cat background.out background.err)"
+    [ ! -e "/tmp/.java_pid$jvm" ] || fail "the socket of the JVM remains"
+}
+
+# find_jvm - sets $jvm to the program of a worker, once that has begun to serve.
+find_jvm() {
+    for jvm in $(children "$pid" | while read -r worker; do children "$worker"; done); do
+        [ "$(awk '{ print $14 }' "/proc/$jvm/stat" 2>/dev/null || echo 0)" -lt 50 ] || return 0
+    done
+    return 1
+}
+
 if is_full; then
     require mvn
     export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
@@ -22,6 +42,8 @@ else
     runner="$javac $source && raftsim run --node $node --seeds 1..50 --no-shrink"
     detects sync
     is_confined
+    builds
+    answers_jstack
     checks_reports
 fi
 

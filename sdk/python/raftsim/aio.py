@@ -4,9 +4,8 @@ Each node has an event loop of its own. An event starts a task, and ends when al
 drops the tasks, and their `finally` clauses have no effect.
 
 Importing this module makes `time`, `datetime.now()`, `random`, `os.urandom()` and `uuid.uuid4()` follow the running node. Import it
-before a library that stores these functions, for example as default arguments. Sockets, subprocesses, threads, waits for threads and
-time.sleep() are findings. So is a change of a real file through open(), os or sqlite3.connect() within an event. raftsim itself denies
-such a change to other C extensions, such as dbm and lmdb.
+before a library that stores these functions, for example as default arguments. The event loop's sockets, subprocesses, threads, waits
+for threads and time.sleep() are findings. As in any node, a call that changes a real file or uses a real socket fails.
 run_in_executor() and to_thread() run their function in one piece, but raftsim delays such jobs, and reorders them unless their executor
 has one worker.
 
@@ -135,7 +134,6 @@ def serve(node_class: type[Node]) -> None:
     """Runs nodes of that class for raftsim, and never returns."""
     variations: set[Any] = {*node_class.declaration.variations, "tasks", "deferred_status"}
     declaration = node_class.declaration._replace(variations=variations)
-    sys.dont_write_bytecode = True  # An import within an event would otherwise write a real file.
     server.refuse_undeclared(node_class, Node)
     server.run(type("Process", (_Process,), {"declaration": declaration, "node_class": node_class}))
 

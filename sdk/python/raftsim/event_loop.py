@@ -27,7 +27,7 @@ from typing import TYPE_CHECKING, Any, Callable, Iterator, NoReturn
 from .host import Host
 from .server import Panic
 
-NETWORK_ADVICE = "give the library a transport that uses raftsim.aio.call() or send()"
+_NETWORK_ADVICE = "give the library a transport that uses raftsim.aio.call() or send()"
 
 _CALLBACKS_MAX = 100_000  # In one event.
 _CLOSES_MAX = 100  # A coroutine may catch GeneratorExit and wait again, for ever.
@@ -370,7 +370,7 @@ class EventLoop(asyncio.BaseEventLoop):
 
 def _refusal(name: str) -> Callable[..., NoReturn]:
     def refuse(loop: EventLoop, *arguments: Any, **options: Any) -> NoReturn:
-        loop.refuse(name, NETWORK_ADVICE)
+        loop.refuse(name, _NETWORK_ADVICE)
     return refuse
 
 

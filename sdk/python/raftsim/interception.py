@@ -14,31 +14,16 @@ import threading
 import time
 from typing import Any, Callable, Iterable, NoReturn
 
-from .event_loop import NETWORK_ADVICE, EventLoop
+from .event_loop import EventLoop
 from .host import Host
 
-_PROCESSES = "replace the code that starts a process"
-_FILES = "all nodes would share the real files, so use raftsim.open() and the file calls of the host"
-
-# The audit events of CPython that are findings, each with its name in the finding, and advice.
-_REFUSED = {
-    **{f"socket.{name}": ("socket", NETWORK_ADVICE) for name in ["__new__", "connect", "sendto", "getaddrinfo", "gethostbyname"]},
-    **dict.fromkeys(["subprocess.Popen", "os.fork", "os.forkpty", "os.system", "os.posix_spawn", "os.exec"], ("subprocess", _PROCESSES)),
-    **{name: (name, _FILES) for name in ["open", "sqlite3.connect", "os.rename", "os.remove", "os.mkdir", "os.rmdir", "os.truncate",
-                                         "os.link", "os.symlink", "os.chmod", "os.chown", "os.utime"]},
-}
-
-
-def _is_harmless(event: str, arguments: tuple[Any, ...]) -> bool:
-    if event == "open":
-        path, _, flags = arguments
-        return isinstance(path, int) or path == os.devnull or not flags & (os.O_WRONLY | os.O_RDWR | os.O_CREAT)
-    return event == "sqlite3.connect" and arguments[0] == ":memory:"
+# The audit events of CPython that start a process.
+_PROCESSES = {"subprocess.Popen", "os.fork", "os.forkpty", "os.system", "os.posix_spawn", "os.exec"}
 
 
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:
-    if event in _REFUSED and not _is_harmless(event, arguments):
-        _refuse(*_REFUSED[event])
+    if event in _PROCESSES:
+        _refuse("subprocess", "replace the code that starts a process")
 
 
 def _refuse(name: str, advice: str) -> None:

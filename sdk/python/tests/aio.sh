@@ -38,10 +38,12 @@ prints 'has ended with TimeoutError: n2 has not answered the call hang'
 awaits spin 1 '(livelock): the event loop is still busy' 'run 10ms'
 prints 'spin ('
 echo intact >victim
-for way in socket thread subprocess time.sleep open os.remove os.link thread-wait add_reader; do
+for way in thread subprocess time.sleep thread-wait add_reader; do
     awaits "escape $way" 1 "$way is not simulated" 'run 10ms'
 done
 prints 'in escape'
+awaits survive 0 passed 'run 10ms'
+awaits overwrite 1 'raftsim lets it change no real file' 'run 10ms'
 has victim intact
 
 awaits crash 0 'files: []' 'run 10ms' 'crash n1' 'restart n1' 'run 10ms'

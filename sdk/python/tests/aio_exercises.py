@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """A node that runs the coroutine that EXERCISE names, at n1, and then prints "done"."""
 import asyncio
+import contextlib
 import contextvars
 import os
 import pickle
@@ -8,6 +9,7 @@ import random
 import socket
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 import uuid
@@ -160,16 +162,24 @@ class Exercises(aio.Node):
 
     async def escape(self) -> None:
         ways: dict[str, Callable[[], object]] = {
-            "socket": socket.socket, "thread": threading.Thread(target=int).start, "subprocess": lambda: subprocess.run(["true"]),
-            "time.sleep": lambda: time.sleep(1), "open": lambda: open("victim", "w"), "os.remove": lambda: os.remove("victim"),
-            "add_reader": lambda: self.loop.add_reader(0, int), "os.link": lambda: os.link("victim", "link"),
+            "thread": threading.Thread(target=int).start, "subprocess": lambda: subprocess.run(["true"]),
+            "time.sleep": lambda: time.sleep(1), "add_reader": lambda: self.loop.add_reader(0, int),
             "thread-wait": lambda: threading.Event().wait(1)}
-        with open("victim") as victim:
-            victim.read()
         try:
             ways[ARGUMENT]()
         except BaseException:
             pass
+
+    async def survive(self) -> None:
+        with open("victim") as victim, tempfile.NamedTemporaryFile("w") as log:
+            log.write(victim.read())
+        with contextlib.suppress(OSError), socket.socket() as probe:
+            probe.bind(("127.0.0.1", 0))
+        with contextlib.suppress(OSError):
+            os.remove("victim")
+
+    async def overwrite(self) -> None:
+        open("victim", "w").close()
 
     async def crash(self) -> None:
         print("files:", self.host.listdir())

@@ -10,7 +10,7 @@
 
 #include "app/output/results.h"
 #include "base/common/exemption.h"
-#include "base/os/confinement/writable.h"
+#include "base/os/confinement/temporary.h"
 #include "base/os/interrupt.h"
 #include "base/os/large_stack.h"
 #include "base/os/os_error.h"
@@ -46,7 +46,7 @@ static bool has_lost_reader(void) {
 /* Ends the process by the signal itself, as it would end without a handler: a shell that sees this
  * ends its loop at Ctrl-C, and reports the exit code 128 + signal. */
 static void end_by_signal(int signal_number) {
-    writable_remove_temporary();
+    temporary_end();
     signal(signal_number, SIG_DFL);
     raise(signal_number);
 }

@@ -193,7 +193,7 @@ static const struct field kinds_rows[] = {
     {"client", "exit 0: a client was not copied, its assertion was not counted, or its own "
                "operation failed after the faults"},
     {"packet-bytes", "exit 0: two runs of a seed differ only in the bytes of packets"},
-    {"real-file", "exit 0: Linux cannot keep the code under test from changing real files"},
+    {"real-file", "exit 0: Linux cannot keep the code under test from using real files or sockets"},
     {"inconclusive", "exit 3: no run of fuzz has passed, replay has skipped every scenario (or 0), "
                      "explore has stopped early, or detect has missed a mutant"},
     {"unreproduced", "exit 1: an input has failed in the fuzzer, and passed in its replay"},

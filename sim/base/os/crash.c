@@ -4,6 +4,8 @@
 
 #include <assert.h>
 #include <ctype.h>
+#include <errno.h>
+#include <limits.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdio.h>
@@ -11,8 +13,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/common/simulated_libc.h"
 #include "base/common/text.h"
-#include "base/os/confinement/guard.h"
 #include "crash_stack.h"
 #include "threaded_library.h"
 
@@ -99,33 +101,17 @@ _Noreturn void __assert_fail(const char *expression, const char *file, LINE_TYPE
     abort();
 }
 
-/* ---- denied calls ---- */
-
-/* The position stays 0, because the signal need not arrive at the call. */
-static void record_denial(const struct denial *denial) {
-    memcpy(kept->assertion, denial->text, sizeof kept->assertion);
-    memcpy(kept->site, denial->site, sizeof kept->site);
-    kept->position = 0;
-}
-
-_Noreturn void crash_for_denial(const struct denial *denial) {
-    if (kept != NULL) record_denial(denial);
-    else fprintf(stderr, "%s\n", denial->text);
-    abort();
-}
-
 /* ---- signals and exits ---- */
 
 void crash_record(const void *context) {
     static _Thread_local sigjmp_buf resume;
     static _Thread_local volatile sig_atomic_t is_recording;
     if (is_recording) siglongjmp(resume, 1);
-    const struct denial *volatile denial = guard_take_denial(getpid());
+    if (simulated_libc_current != NULL) limit_note(limit_of_error(errno));
     if (kept == NULL || kept->site[0] != 0) return; /* A failed assertion raises SIGABRT. */
     is_recording = true;
     if (sigsetjmp(resume, 0) == 0) crash_stack_locate(context, kept);
     is_recording = false;
-    if (denial != NULL) record_denial(denial);
     flatten(kept->site);
 }
 
@@ -145,11 +131,16 @@ extern void __sanitizer_set_death_callback(void (*callback)(void)) __attribute__
 const char *__ubsan_default_options(void);
 void __sanitizer_report_error_summary(const char *summary);
 
+static char ubsan_options[PATH_MAX + 80] = "halt_on_error=1:print_summary=1:report_error_type=1";
+
+void crash_add_ubsan_option(const char *option) {
+    const size_t length = strlen(ubsan_options);
+    snprintf(ubsan_options + length, sizeof ubsan_options - length, ":%s", option);
+}
+
 /* A sanitizer reads the environment with which its process was started, so setenv() would come too late. The user's
  * options follow these. */
-const char *__ubsan_default_options(void) {
-    return "halt_on_error=1:print_summary=1:report_error_type=1";
-}
+const char *__ubsan_default_options(void) { return ubsan_options; }
 
 /* This ends each report. UBSan would continue, or exit without a trace of the site, which a fuzzer would not notice. */
 void __sanitizer_report_error_summary(const char *summary) {

@@ -25,9 +25,8 @@ void crash_catch(void);
  * a corrupt stack faults again. In that case the nested call resumes the outer one. */
 void crash_record(const void *context);
 
-/* Ends the run as a failed assertion does, because its program was denied a call (confine.h). */
-struct denial;
-_Noreturn void crash_for_denial(const struct denial *denial);
+/* Adds a default for the UBSan of a library that is loaded later. */
+void crash_add_ubsan_option(const char *option);
 
 /* Returns a name such as "SIGKILL", which is valid until the next call. */
 const char *crash_signal_name(int signal_number);

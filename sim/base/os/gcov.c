@@ -6,8 +6,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/os/confinement/guard.h"
-
 /* Every node of a scenario may have its own library, and so may the state machine. */
 enum { LIBRARIES_MAX = 128 };
 
@@ -36,12 +34,10 @@ void gcov_register(void *library, bool has_runtime) {
 }
 
 void gcov_flush(void) {
-    guard_trust(true); /* gcov also creates the directories of the build. */
     for (size_t i = 0; i < library_count; i++) {
         if (libraries[i].owner != 0 && libraries[i].owner != getpid()) continue;
         libraries[i].dump();
         /* A dump of gcov adds to the files, so nothing may be dumped twice. */
         if (libraries[i].reset != NULL) libraries[i].reset();
     }
-    guard_trust(false);
 }

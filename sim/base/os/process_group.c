@@ -10,7 +10,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/os/confinement/guard.h"
 #include "clock.h"
 
 static struct process_group *running;
@@ -64,6 +63,7 @@ enum { OWN_DESCRIPTOR_FIRST = 10 }; /* A shell script may use the descriptors up
 struct setup {
     int requests[2], replies[2], lifeline[2];
     const char *const *defaults;
+    struct confined_program kind;
 };
 
 void process_group_attach_lifeline(int reader, int signal_number) {
@@ -76,7 +76,6 @@ void process_group_attach_lifeline(int reader, int signal_number) {
 static void prepare_child(void *context) {
     const struct setup *s = context;
     setpgid(0, 0);
-    guard_own(GUARD_PROGRAM);
     process_group_attach_lifeline(s->lifeline[READER], SIGKILL);
     /* The pipes are moved twice, because either may occupy the other's place. */
     int requests = fcntl(s->requests[READER], F_DUPFD_CLOEXEC, OWN_DESCRIPTOR_FIRST);
@@ -91,6 +90,7 @@ static void prepare_child(void *context) {
     for (int number = 1; number < NSIG; number++) signal(number, SIG_DFL);
     for (const char *const *pair = s->defaults; *pair != NULL; pair += 2)
         setenv(pair[0], pair[1], 0);
+    confine_enter_program(s->kind);
 }
 
 static void close_valid(int file) {
@@ -104,8 +104,8 @@ static void close_pipes(struct process_group *g) {
 }
 
 bool process_group_start(struct process_group *g, const char *const *arguments,
-                         const char *const *defaults) {
-    struct setup s = {{-1, -1}, {-1, -1}, {-1, -1}, defaults};
+                         const char *const *defaults, struct confined_program kind) {
+    struct setup s = {{-1, -1}, {-1, -1}, {-1, -1}, defaults, kind};
     struct subprocess_program program = {
         .arguments = arguments, .prepare = prepare_child, .context = &s};
     *g = (struct process_group){.output = -1};

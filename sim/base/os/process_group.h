@@ -8,6 +8,7 @@
 #ifndef PROCESS_GROUP_H
 #define PROCESS_GROUP_H
 
+#include "base/os/confinement/confine.h"
 #include "subprocess.h"
 
 struct process_group {
@@ -25,11 +26,11 @@ struct process_group {
 /* True if the file is a script or a binary, and not a shared library. Its mode is not checked. */
 bool process_group_can_run(const char *path);
 
-/* Executes a program with default signal handling. Its path is the first of the arguments, which end in NULL. It adds the variables in
+/* Executes a program, confined and with default signal handling. Its path is the first of the arguments, which end in NULL. It adds the variables in
  * `defaults`, which are names and values up to a NULL, unless they are set. On failure, returns false
  * and sets os_error. `g` is borrowed until process_group_stop(). */
 bool process_group_start(struct process_group *g, const char *const *arguments,
-                         const char *const *defaults);
+                         const char *const *defaults, struct confined_program kind);
 /* For a new child that leads a group: the group gets this signal when the pipe's last writer closes. */
 void process_group_attach_lifeline(int reader, int signal_number);
 /* Kills the group, if it is running, and closes the pipes. */

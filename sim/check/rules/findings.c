@@ -119,13 +119,20 @@ static struct violation *begin_report(struct findings *f, enum message_id messag
     return f->latest;
 }
 
+/* A library may survive a refused call, so that is evidence, and no part of the message. */
+static void add_surroundings(struct violation *v) {
+    const char *advice = limit_advice(limit_noted());
+    if (advice != NULL) violation_add_evidence(v, 0, 0, "%s", advice);
+    else limit_append(v->text, sizeof v->text, limit_noted());
+    real_inputs_cite(v);
+}
+
 void findings_add(struct findings *f, const struct violation *violation) {
     struct violation *slot = begin_report(f, violation->message);
     if (slot == NULL) return;
     *slot = *violation;
     slot->step = f->step;
-    limit_append(slot->text, sizeof slot->text, limit_noted());
-    real_inputs_cite(slot);
+    add_surroundings(slot);
 }
 
 void findings_report(struct findings *f, enum message_id message) {
@@ -133,8 +140,7 @@ void findings_report(struct findings *f, enum message_id message) {
     f->arguments.index_origin = f->index_origin;
     if (slot == NULL) return;
     *slot = violation_make(message, f->step, &f->arguments);
-    limit_append(slot->text, sizeof slot->text, limit_noted());
-    real_inputs_cite(slot);
+    add_surroundings(slot);
 }
 
 void check_variant(struct findings *f, enum variant_id variant) {

@@ -12,8 +12,9 @@ struct probe {
     struct node_members members;
     struct node_entry entries[NODE_LOG_MAX]; /* From view.snapshot.index + 1 on. */
     bool has_failed;                         /* The copy has panicked, and the rest is empty. */
-    bool is_too_long; /* It has failed only because the simulator cannot hold its log. */
-    bool has_exited;  /* It has called exit() in its start. */
+    bool is_too_long;       /* It has failed only because the simulator cannot hold its log. */
+    bool has_exited;        /* It has called exit() in its start. */
+    const char *state_file; /* It has failed because it has read this file in TMPDIR; or NULL. */
     char kind[64], reason[200];
     char backtrace[8192]; /* The text of its panic after the first line. */
 };

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/common/limit.h"
 #include "base/os/path.h"
 #include "base/os/process_group.h"
 #include "build_id.h"
@@ -15,6 +16,7 @@
 #include "node/server/server_node.h"
 #include "node_facts.h"
 #include "node_hosted.h"
+#include "node_language.h"
 
 enum { PROGRAMS_MAX = 8 }; /* --node and --upgrade name two, unless they are repeated. */
 
@@ -45,6 +47,7 @@ static const struct node_impl *fail(struct node_problem *problem, const char *re
 
 /* The lines after the first are the program's output, which usually explains a failed start. */
 static const struct node_impl *fail_with_output(struct node_problem *problem, char *reason) {
+    const char *advice = limit_advice(limit_of_text(strchr(reason, '\n')));
     const char *first = strsep(&reason, "\n");
     for (const char *line; (line = strsep(&reason, "\n")) != NULL;) {
         char printable[4 * PIPE_PROBLEM_SIZE];
@@ -52,7 +55,11 @@ static const struct node_impl *fail_with_output(struct node_problem *problem, ch
         text_add_printable(&t, line);
         fprintf(stderr, "| %s\n", printable);
     }
-    return fail(problem, first);
+    fail(problem, first);
+    const size_t length = strlen(problem->text);
+    if (advice != NULL)
+        snprintf(problem->text + length, sizeof problem->text - length, "; %s", advice);
+    return NULL;
 }
 
 /* The system reports both of these faults as if the script itself were missing. */
@@ -116,7 +123,7 @@ static const struct node_impl *load(struct program *p, const char *path,
         return fail(problem,
                     "it is neither a shared library nor a program; build a source file first, "
                     "or start a script with #!");
-    p->host = pipe_open(path, &hash, reason);
+    p->host = pipe_open(path, node_language_of_file(path) == LANGUAGE_JAVA, &hash, reason);
     if (p->host == NULL) {
         fail_with_output(problem, reason);
         explain_first_line(first_line, problem);

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <inttypes.h>
-#include <limits.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,8 +13,6 @@
 #include "base/common/parse.h"
 #include "base/common/text.h"
 #include "base/os/clock.h"
-#include "base/os/confinement/guard.h"
-#include "base/os/confinement/writable.h"
 #include "base/os/interrupt.h"
 
 enum {
@@ -86,14 +83,7 @@ bool pipe_child_fail(struct pipe_child *c, const char *kind, const char *format,
     va_end(args);
     snprintf(c->failure.kind, sizeof c->failure.kind, "program-%s", kind);
     if (c->group.is_running) drain_output(c);
-    const struct denial *denial =
-        c->group.is_running ? guard_take_denial(c->group.leader.pid) : NULL;
     process_group_stop(&c->group);
-    if (denial != NULL && !c->is_probe) crash_for_denial(denial);
-    if (denial != NULL) {
-        text = text_begin(c->failure.text, sizeof c->failure.text);
-        text_add(&text, "%s", denial->text);
-    }
     const char *output = pipe_child_output(c);
     if (output != NULL) text_add(&text, "\n%s", last_lines(output));
     return false;
@@ -125,15 +115,8 @@ static bool fail_closed(struct pipe_child *c) {
 /* ---- limits ---- */
 
 bool pipe_child_start(struct pipe_child *c, const char *path) {
-    /* The JVM ignores TMPDIR. A program with threads has a simulated disk, on which that directory does not exist. */
-    char java[PATH_MAX + 32];
-    snprintf(java, sizeof java, "-Djava.io.tmpdir='%s'", writable_temporary());
-    const bool sets_java =
-        !c->has_tasks && writable_temporary()[0] != 0 && strchr(writable_temporary(), '\'') == NULL;
     /* Without a fixed hash seed, the order of a Python set differs between processes. */
-    const char *const defaults[] = {
-        "RAFTSIM_PIPE", "1", "PYTHONHASHSEED", "0", sets_java ? "JDK_JAVA_OPTIONS" : NULL,
-        java,           NULL};
+    static const char *const defaults[] = {"RAFTSIM_PIPE", "1", "PYTHONHASHSEED", "0", NULL};
     const char *limit = getenv(memory_variable), *end = "";
     process_group_stop(&c->group);
     pipe_child_begin_event(c);
@@ -144,7 +127,7 @@ bool pipe_child_start(struct pipe_child *c, const char *path) {
     if (limit != NULL) end = parse_number(limit, UINT32_MAX, &c->memory_max_mib);
     if (end == NULL || *end != 0 || c->memory_max_mib == 0)
         return pipe_child_fail(c, "start", "%s must be a positive number", memory_variable);
-    return process_group_start(&c->group, (const char *[]){path, NULL}, defaults) ||
+    return process_group_start(&c->group, (const char *[]){path, NULL}, defaults, c->kind) ||
            pipe_child_fail(c, "start", "cannot start the program: %s: %s", os_error.operation,
                            strerror(os_error.number));
 }

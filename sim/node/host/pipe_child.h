@@ -2,8 +2,7 @@
  *
  * A program that breaks a limit or dies is killed with its whole process group, and `failure` then
  * says why. A hang is left to whoever supervises this process (subprocess.h, crash_trap.h), because
- * this process hangs with the program, just as with a node in a library. Likewise, a denied call
- * (confine.h) is a crash of this process, except in a probe. */
+ * this process hangs with the program, just as with a node in a library. */
 #ifndef PIPE_CHILD_H
 #define PIPE_CHILD_H
 
@@ -22,8 +21,7 @@ struct pipe_child {
     struct pipe_failure failure;
     struct pipe_buffer request; /* The line to send. */
     bool is_starting;           /* Until the caller clears it, only a fixed time limit applies. */
-    bool is_probe;              /* It is started only for its hello. */
-    bool has_tasks;             /* That hello has declared HOST_TASKS. */
+    struct confined_program kind;
 
     /* Private. */
     struct pipe_buffer input;

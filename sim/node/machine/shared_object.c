@@ -239,6 +239,8 @@ static bool open_threaded(const char *full, struct shared_object *out, struct sh
     out->symbol = threaded_library_open(full, out->name, error->text, sizeof error->text);
     out->measure = threaded_library_measure;
     loaded_files_detach(earlier, false);
+    confine_prepare();
+    confine_children();
     return out->symbol != NULL;
 }
 
@@ -256,6 +258,7 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
     out->name = alternative != NULL ? alternative : symbol;
     if (out->is_threaded) return open_threaded(full, out, error);
     char copy[48];
+    confine_prepare();
     const bool is_copy = make_copy_of_go(path, copy, sizeof copy);
     if (!is_copy) loaded_files_keep(full);
     uintptr_t handler = fault_handler();

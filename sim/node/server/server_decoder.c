@@ -8,6 +8,7 @@
 
 #include "base/common/wire/key_map.h"
 #include "base/common/wire/segment.h"
+#include "base/os/confinement/confine.h"
 #include "base/os/path.h"
 #include "decoder_process.h"
 #include "node/host/real_inputs.h"
@@ -192,6 +193,7 @@ bool server_decoder_open(struct server_description *d, struct text *problem) {
     if (!real_input_hash(process.path, &d->hash))
         return description_fail(problem, e->line, "cannot read %.100s: %s", e->value,
                                 strerror(errno));
+    confine_prepare();
     struct server_decoder *s = shortage_realloc(NULL, sizeof *s, "read a description");
     *s = (struct server_decoder){
         .decoder = {.has_all_voters = description_find(d, "voters", 0) == NULL,

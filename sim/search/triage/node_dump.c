@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "base/common/store.h"
-#include "base/os/confinement/guard.h"
+#include "base/os/confinement/restriction.h"
 #include "base/os/exit_code.h"
 #include "base/os/shared_memory.h"
 #include "base/os/terminal/output.h"
@@ -84,7 +84,6 @@ static void save_nodes(struct observer *observer, const struct cluster *c,
     (void)observer, (void)result;
     struct files *copy = exit_if_null(files_new());
     bool is_saved = true;
-    guard_trust(true);
     for (node_id id = 1; is_saved && id <= cluster_count(c); id++) {
         char path[PATH_MAX];
         snprintf(path, sizeof path, "%s/n%u", dump->directory, id);
@@ -92,7 +91,6 @@ static void save_nodes(struct observer *observer, const struct cluster *c,
         is_saved = copy_directory(copy, path, strlen(path) + 1) &&
                    (!c->processes[id].is_alive || server_process_of(id) == NULL || save_core(id));
     }
-    guard_trust(false);
     dump->is_complete = is_saved;
     files_free(copy);
 }
@@ -105,6 +103,8 @@ bool node_dump_run(struct job job, const char *directory, struct verdict *v) {
         return output_fail("--dump: cannot create %s: %s", directory, strerror(errno));
     dump = exit_if_null(shared_memory_new(sizeof *dump));
     *dump = (struct dump){directory, .error = {"the process has ended before the run did"}};
+    restriction_allow(directory);
+    job.is_unforked = false; /* A thread that is already confined could not write there. */
     job.conclude = save_nodes;
     const bool is_saved = (job_run(&job, &result) && dump->is_complete) ||
                           output_fail("--dump: %s", dump->error.text);

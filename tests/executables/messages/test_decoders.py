@@ -36,6 +36,13 @@ def test_a_decoder_that_disables_its_watchdog_and_hangs_is_an_error(sim, templat
     assert "hangs" in sim.run(f"replay rivals.scn {NODE}", 2).err
 
 
+def test_a_decoder_changes_no_real_file(sim, template):
+    Path("precious").touch()
+    template("decoder.py", READ, READ + f"    import os, tempfile; tempfile.mkstemp(); os.remove('{sim.work}/precious')\n")
+    assert f"Permission denied: '{sim.work}/precious" in sim.run(f"replay rivals.scn {NODE}", 2).err
+    assert Path("precious").exists()
+
+
 def test_writes_without_a_decoded_append_are_an_error(sim, template):
     template("decoder.py", 'kind == "append"', 'kind == "apend"')
     result = sim.run(CAMPAIGN, 2)

@@ -1,7 +1,7 @@
 #!/bin/sh
 # mock.sh - a node that only sets a timer, and runs the commands $ON_TIMER when that fires, as it does in every run. $HELLO holds
 # further members of its first line. If the test lets nodes write, each process adds its id to the file `pids`.
-[ -z "${GCOV_PREFIX:-}" ] || echo $$ >>pids
+case ${LD_PRELOAD:-} in *other_landlock*) echo $$ >>pids ;; esac
 say() { printf '%s\n' "$@" >&4; }
 say "${BEFORE_HELLO:-}"'{"call":"hello","version":'"${PROTOCOL:-1}${HELLO:+,$HELLO}}"
 while read -r line <&3; do

@@ -1,38 +1,38 @@
-/* confine.h - keeps the code under test from changing real files and from using real sockets. This guards
- * against accidents, and not against hostile code.
+/* confine.h - keeps the code under test from changing real files and from using real sockets. Such a call fails, as on a
+ * read-only machine without a network. This guards against accidents, and not against hostile code.
  *
- * Linux confines a thread for good, together with all threads and processes that it starts. raftsim's main thread must
- * save findings, so it stays free, and leaves the code under test to a child or to a second thread:
+ * Linux restricts a thread for good (restriction.h). raftsim's main thread must save findings, so it stays free, and
+ * leaves the code under test to a child or to a second thread. That code may write in its TMPDIR (temporary.h), and its
+ * tools may write their own files (tool_files.h).
  *
- *     confined thread, or a descendant            its guard (guard.h), a free thread
- *     unlink("data/log")  ---- seccomp ---->      reads the path, and asks writable.h
- *                                                 denied: records the call, and ends the run as a failed assertion would
- *
- * The guard only lets a call continue to the node's temporary directory, which Landlock enforces as well. It makes the
- * calls for the files of runtimes and tools itself (guarded_call.h).
- *
- * Nothing is confined until confine_load() is called. The built-in core needs no confinement, and threaded
- * libraries and executables run on a simulated Linux. */
+ * The built-in core needs no confinement, and executables run on a simulated Linux. */
 #ifndef CONFINE_H
 #define CONFINE_H
+
+#include "tool_files.h"
+
+/* Precedes the loading of any code under test. If Linux cannot confine that code, this prints one warning. */
+void confine_prepare(void);
 
 /* The thread that has loaded a library must also run its nodes: the runtime of Go's goroutine mode serves only the first thread
  * that calls it, and makes any other wait forever. */
 enum confine_loader {
     CONFINE_LOADER_SECOND_THREAD, /* The default. Nodes run in confine_call(), or in a child. */
-    CONFINE_LOADER_CALLER, /* Nodes run after confine_enter(). The first load confines the caller. */
+    CONFINE_LOADER_CALLER, /* Nodes are loaded and run by the caller, which the first load confines. */
     CONFINE_LOADER_FREE_CALLER, /* Nodes are loaded and run by the caller, which is never confined. */
 };
 void confine_set_loader(enum confine_loader);
 
-/* Calls a function that loads a library or starts a program, confined. From now on, the functions below confine too. If
- * a library is denied a call outside of a run, this process prints that and exits with status 2. If Linux cannot
- * confine, this prints one warning, and nothing is confined. */
+/* Calls a function that loads a library, confined. From now on, the next two functions confine too. */
 void confine_load(void (*load)(void *context), void *context);
+/* Confines only the children, for a library with threads. Its few calls that miss the simulated Linux then fail. */
+void confine_children(void);
 /* Calls a function that runs nodes in this process, confined. Signals interrupt it as they would the caller. */
 void confine_call(void (*work)(void *context), void *context);
-/* Confines the calling thread, which runs nodes from now on. A denied call sends it SIGABRT.
- * REQUIRES: this process is a child, or its loader is CONFINE_LOADER_CALLER. */
+/* Confines a new child, which runs nodes from now on. */
 void confine_enter(void);
+
+/* Confines a child that is about to execute a program. */
+void confine_enter_program(struct confined_program);
 
 #endif

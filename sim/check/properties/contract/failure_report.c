@@ -146,6 +146,10 @@ void failure_report_unusable_files(struct checks *k, const struct observation *o
 }
 
 void failure_report_probe(struct checks *k, node_id id, const struct probe *p) {
+    if (p->state_file != NULL) {
+        check_fail(&k->found, MESSAGE_HOST_TEMPORARY_STATE, .node = id, .field = p->state_file);
+        return;
+    }
     check_fail(&k->found, MESSAGE_PROBE_PANICKED, .node = id, .kind = p->kind, .reason = p->reason,
                .repeats_kind = panic_repeats_kind(p->kind, p->reason));
     char losses[EVIDENCE_TEXT_SIZE];

@@ -13,6 +13,7 @@ static void note_failure(struct probe *out, const char *kind, const char *reason
     snprintf(out->backtrace, sizeof out->backtrace, "%s", end != NULL ? end + 1 : "");
     out->view = (struct node_view){0};
     out->has_failed = true;
+    out->state_file = NULL;
     snprintf(out->kind, sizeof out->kind, "%s", kind);
     snprintf(out->reason, sizeof out->reason, "%.*s", (int)strcspn(reason, "\n"), reason);
 }
@@ -20,6 +21,7 @@ static void note_failure(struct probe *out, const char *kind, const char *reason
 static void note_breach(struct probe *out, node_id id, const struct contract_breach *breach) {
     const struct violation_fields fields = breach_fields(breach, id);
     note_failure(out, "contract", violation_make(breach->rule, 0, &fields).text);
+    if (breach->rule == MESSAGE_HOST_TEMPORARY_STATE) out->state_file = breach->field;
 }
 
 /* The calls of the copy are never carried out. */

@@ -14,7 +14,8 @@ enum release {
     RELEASE_0_8,
     RELEASE_0_9,
     RELEASE_0_10,
-    RELEASE_0_12 = 12
+    RELEASE_0_12 = 12,
+    RELEASE_0_13
 };
 
 /* ---- statements ---- */
@@ -61,6 +62,9 @@ static void migrate_expected_panic(struct scenario *s, const char *title) {
     "a commit still rests on fewer copies than a quorum, but since 0.12.0 that is accepted if "    \
     "every election needs one of them"
 
+#define DENIED_CALL                                                                                \
+    "the node may still try to use a real file or socket, but since 0.13.0 that call only fails"
+
 /* The title of a kept test is the message of its finding. The first row that fits applies. */
 static const struct correction {
     enum release release; /* The first one with the corrected rule. */
@@ -101,6 +105,10 @@ static const struct correction {
      "unless it wins with that vote"},
     {RELEASE_0_12, SYMPTOM_UNDECLARED_CALL, "nN called ", " does not declare HOST_EXTENDED_FILES",
      "the node still lacks HOST_EXTENDED_FILES, but since 0.12.0 its calls need no declaration"},
+    {RELEASE_0_13, SYMPTOM_DENIED_CALL, "denied call: ", "", DENIED_CALL},
+    {RELEASE_0_13, SYMPTOM_DENIED_CALL, "all nodes would share the real files", "", DENIED_CALL},
+    {RELEASE_0_13, SYMPTOM_DENIED_CALL, "socket is not simulated; give the library", "",
+     DENIED_CALL},
 };
 
 /* True if the text begins with the subject. A node that occurs twice must be the same. */

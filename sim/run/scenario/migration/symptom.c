@@ -98,6 +98,7 @@ static bool is_shown(struct symptom_watch *w, const struct symptom *s,
     case SYMPTOM_LATE_ENTRIES: return sends_entries_late(w, c, s);
     case SYMPTOM_EARLY_REQUEST: return asks_early(simulator, s);
     case SYMPTOM_UNDECLARED_CALL: return !node_has(c->impl, HOST_EXTENDED_FILES);
+    case SYMPTOM_DENIED_CALL: return true;
     case SYMPTOM_NONE: break;
     }
     assert(false);

@@ -18,9 +18,10 @@ enum symptom_kind {
     SYMPTOM_FEW_COPIES,         /* A commit rests on fewer copies than a quorum. */
     SYMPTOM_UNMARKED_PRE_VOTES, /* A node counts packets that are not marked as pre-votes. */
     SYMPTOM_UNELECTED_LEADER, /* `node` names `other` as the leader of `term`, which does not lead. */
-    SYMPTOM_LATE_ENTRIES,   /* `other` lacks entries at several heartbeats of the leader `node`. */
-    SYMPTOM_EARLY_REQUEST,  /* `node` asks for votes before its own is durable. */
-    SYMPTOM_UNDECLARED_CALL /* The node does not declare HOST_EXTENDED_FILES. */
+    SYMPTOM_LATE_ENTRIES,    /* `other` lacks entries at several heartbeats of the leader `node`. */
+    SYMPTOM_EARLY_REQUEST,   /* `node` asks for votes before its own is durable. */
+    SYMPTOM_UNDECLARED_CALL, /* The node does not declare HOST_EXTENDED_FILES. */
+    SYMPTOM_DENIED_CALL      /* raftsim cannot see such a call, so any run may have made it. */
 };
 
 struct symptom {
