@@ -77,10 +77,13 @@ static const char *take_report(const struct inotify_event *report, bool is_start
 }
 
 const char *temporary_state_after_event(bool is_start) {
-    enum { EARLY_EVENTS = 500 }; /* A node stores its first vote in one of these. */
+    enum {
+        EARLY_EVENTS = 500
+    }; /* A node stores its first vote in one of these. Later, a test is rare. */
     struct stat status;
     event_count++;
-    if (reports < 0 && top >= 0 && (is_start || event_count < EARLY_EVENTS) &&
+    if (reports < 0 && top >= 0 &&
+        (event_count < EARLY_EVENTS || event_count % EARLY_EVENTS == 0) &&
         fstat(top, &status) == 0 && status.st_mtime != 0) {
         reports = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
         reader = getpid();

@@ -41,6 +41,12 @@ Test(scenario_migration, a_kept_test_is_known_by_its_version_comment_or_title) {
          ENDING_AT_ONCE, SYMPTOM_FEW_COPIES},
         {"title \"n2 acknowledged a write, but only 1 of 2\"\n" KEPT("0.11.0"), ENDING_AT_ONCE,
          SYMPTOM_FEW_COPIES},
+        {"title \"n1 panicked: open is not simulated; all nodes would share the real "
+         "files\"\n" KEPT("0.12.0"),
+         ENDING_AT_ONCE, SYMPTOM_DENIED_CALL},
+        {"title \"n1 panicked: socket is not simulated; give the library a transport\"\n" KEPT(
+             "0.12.0"),
+         ENDING_AT_ONCE, SYMPTOM_DENIED_CALL},
         {FEW_COPIES KEPT("1.0.0"), ENDING_AT_ONCE, SYMPTOM_NONE},
         {OWN_VOTE KEPT("0.9.0"), ENDING_AT_ONCE, SYMPTOM_EARLY_REQUEST},
         {OWN_VOTE KEPT("0.10.0"), ENDING_AT_ONCE, SYMPTOM_NONE},
@@ -53,7 +59,8 @@ Test(scenario_migration, a_kept_test_is_known_by_its_version_comment_or_title) {
         struct scenario s = parse(rows[i].head, "no violation");
         cr_expect_eq(s.ending, rows[i].ending, "%s", rows[i].head);
         cr_expect_eq(s.symptom.kind, rows[i].symptom, "%s", rows[i].head);
-        if (s.symptom.kind != SYMPTOM_NONE) cr_expect_eq(s.symptom.node, 2);
+        if (s.symptom.kind != SYMPTOM_NONE && s.symptom.kind != SYMPTOM_DENIED_CALL)
+            cr_expect_eq(s.symptom.node, 2);
         scenario_free(&s);
     }
 }
