@@ -12,7 +12,7 @@ if [ "$1" = --allow ]; then
 fi
 
 summary=$(jq --slurp --raw-output --rawfile allowed "$allowed" --argjson is_strict $is_strict '
-    def lines: [.stdout, .stderr | values | split("\n")[] | select(. != "")];
+    def lines: [.stdout, .stderr | values | split("\n")[] | select(. != "" and (startswith("cpu seconds: ") | not))];
     def reason: [lines[] | select(startswith("skipped: "))[9:]] | last // "no reason given";
     def ending: lines[-12:] | map("\n    " + .[:200]) | join("");
     def count(outcome): map(select(.outcome == outcome)) | length;

@@ -66,7 +66,8 @@ def release(architecture: str, work: Path, dist: Path) -> None:
     install_fuzzer(work / "fuzzer", [cross, "-Dstrip=true", "-Dc_link_args=-no-pie -Wl,--gc-sections"], prefix)
     install_notices(sysroot, prefix)
 
-    embedded = [work / build / "sim/linux/library/libraftsim_threads.so" for build in ("program", "fuzzer")]
+    embedded = [work / build / library for build in ("program", "fuzzer")
+                for library in ("sim/linux/library/libraftsim_threads.so", "sim/libpreload.so")]
     for path in files_below(prefix) + embedded:
         if needs := excess_needs(path):
             sys.exit(f"{path} does not meet {platform_tag(architecture)}: it needs {', '.join(needs)}")
