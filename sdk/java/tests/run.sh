@@ -19,6 +19,7 @@ answers_jstack() {
 }
 
 # find_jvm - sets $jvm to the program of a worker, once that has begun to serve.
+# shellcheck disable=SC2317 # wait_for calls it.
 find_jvm() {
     for jvm in $(children "$pid" | while read -r worker; do children "$worker"; done); do
         [ "$(awk '{ print $14 }' "/proc/$jvm/stat" 2>/dev/null || echo 0)" -lt 50 ] || return 0

@@ -123,7 +123,8 @@ def test_a_program_that_cannot_start_is_told_why(attempt):
 
 
 def test_a_finding_cites_the_error_that_a_program_has_only_printed(attempt):
-    finding = attempt("", "", f"{RUN} --node ./program.sh --format json", 1, variables="AT_ELECTION='rm precious; true' LATER_FAILS=1").finding
+    variables = "AT_ELECTION='rm precious; true' LATER_FAILS=1"
+    finding = attempt("", "", f"{RUN} --node ./program.sh --format json", 1, variables=variables).finding
     assert NO_FILE in [evidence["text"] for evidence in finding["evidence"]]
 
 

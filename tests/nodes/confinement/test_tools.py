@@ -110,6 +110,7 @@ def test_without_a_cache_python_reads_the_bytecode_beside_its_sources(attempt, m
 
 
 def test_the_map_for_perf_is_written(attempt):
-    result = attempt("", "", f"{PROGRAM} --trace", 0, variables="PYTHONPERFSUPPORT=1 AT_ELECTION='echo map >/tmp/perf-$LEADER.map; echo /tmp/perf-$LEADER.map'")
+    variables = "PYTHONPERFSUPPORT=1 AT_ELECTION='echo map >/tmp/perf-$LEADER.map; echo /tmp/perf-$LEADER.map'"
+    result = attempt("", "", f"{PROGRAM} --trace", 0, variables=variables)
     path = next(word for word in result.out.split() if word.startswith("/tmp/perf-"))
     assert Path(shutil.move(path, "map")).read_text() == "map\n" and not os.path.exists(path)
