@@ -40,7 +40,7 @@ static const struct node_view *view_of(const struct query *q) {
 
 /* Compares a number by the statement's relation. Of a commit index, only two bounds may be known. */
 static bool compare_bounds(const struct query *q, uint64_t least, uint64_t most, uint64_t wanted) {
-    switch (q->statement->word) {
+    switch (q->statement->relation) {
     case RELATION_UNEQUAL: return least > wanted || most < wanted;
     case RELATION_AT_LEAST: return most >= wanted;
     case RELATION_AT_MOST: return least <= wanted;
@@ -74,15 +74,7 @@ static bool is_role(const struct query *q) {
 
 static bool is_term(const struct query *q) {
     SAY(q, "n%u is in term %llu", q->node, (ull)view_of(q)->term);
-    if (q->statement->form != FORM_TERM_SAME)
-        return compare(q, view_of(q)->term, q->statement->term);
-    const node_id other = q->statement->source;
-    if (!q->cluster->processes[other].is_alive) {
-        SAY(q, ", and n%u is down", other);
-        return false;
-    }
-    SAY(q, ", n%u in term %llu", other, (ull)cluster_view(q->cluster, other)->term);
-    return compare(q, view_of(q)->term, cluster_view(q->cluster, other)->term);
+    return compare(q, view_of(q)->term, q->statement->term);
 }
 
 static bool is_vote(const struct query *q) {
@@ -100,11 +92,17 @@ static bool is_commit(const struct query *q) {
     return compare_bounds(q, commit, cluster_commit_bound(q->cluster, q->node), wanted);
 }
 
+/* Of two last entries, the greater one is that of the more up-to-date log (5.4.1). */
+static bool compare_last(const struct query *q, uint64_t term, uint64_t index) {
+    const struct node_view *v = view_of(q);
+    return v->last_term != term ? compare(q, v->last_term, term) : compare(q, v->last, index);
+}
+
 static bool is_last(const struct query *q) {
     const struct node_view *v = view_of(q);
     const struct scenario_item *entry = scenario_items(q->player->scenario, q->statement);
     SAY(q, "the last entry of n%u is %llu/%llu", q->node, (ull)v->last_term, (ull)v->last);
-    return v->last == entry->index && v->last_term == entry->term;
+    return compare_last(q, entry->term, entry->index);
 }
 
 /* The term of an entry above the snapshot; 0: there is none. */
@@ -241,6 +239,42 @@ static bool is_progress(const struct query *q) {
     SAY(q, "n%u knows that n%u holds its log up to %llu, and sends %llu next", q->node, peer,
         (ull)is.match, (ull)is.next);
     return compare(q, q->statement->form == FORM_MATCH ? is.match : is.next, q->statement->index);
+}
+
+/* ---- two nodes ---- */
+
+/* Returns the number that the condition compares. A node that hides its commit index counts with the highest possible one. */
+static uint64_t value_of(const struct query *q, node_id id) {
+    const struct node_view *v = cluster_view(q->cluster, id);
+    switch (q->statement->form) {
+    case FORM_TERM_SAME: SAY(q, "n%u is in term %llu", id, (ull)v->term); return v->term;
+    case FORM_COMMIT_SAME:
+        SAY(q, "n%u has commit index %llu", id, (ull)v->commit);
+        return cluster_commit_bound(q->cluster, id);
+    case FORM_LAST_SAME:
+        SAY(q, "the last entry of n%u is %llu/%llu", id, (ull)v->last_term, (ull)v->last);
+        return v->last;
+    case FORM_SNAPSHOT_SAME:
+        SAY(q, "the snapshot of n%u ends at %llu", id, (ull)v->snapshot.index);
+        return v->snapshot.index;
+    case FORM_WRITES_SAME:
+        SAY(q, "n%u has %u pending writes", id, q->cluster->disks[id].pending);
+        return q->cluster->disks[id].pending;
+    default: assert(false); return 0;
+    }
+}
+
+static bool compare_nodes(const struct query *q) {
+    const node_id other = q->statement->source;
+    const uint64_t own = value_of(q, q->node);
+    SAY(q, ", and ");
+    if (!q->cluster->processes[other].is_alive) {
+        SAY(q, "n%u is down", other);
+        return false;
+    }
+    const uint64_t wanted = value_of(q, other);
+    if (q->statement->form != FORM_LAST_SAME) return compare(q, own, wanted);
+    return compare_last(q, cluster_view(q->cluster, other)->last_term, wanted);
 }
 
 /* ---- clients ---- */
@@ -430,7 +464,7 @@ static bool has_packets(const struct query *q) {
     uint32_t count = 0;
     while (packet_find(q->cluster, &name) != 0) count++, name.nth++;
     SAY(q, "%u such packets are in flight", count);
-    return count == s->count;
+    return compare(q, count, s->count);
 }
 
 static bool is_alive(const struct query *q) {
@@ -530,6 +564,10 @@ static bool answer(const struct query *q) {
     case FORM_LEADER: return is_leader(q);
     case FORM_ROLE: return is_role(q);
     case FORM_TERM_SAME:
+    case FORM_COMMIT_SAME:
+    case FORM_LAST_SAME:
+    case FORM_SNAPSHOT_SAME:
+    case FORM_WRITES_SAME: return compare_nodes(q);
     case FORM_TERM_LEAST:
     case FORM_TERM: return is_term(q);
     case FORM_VOTE_NONE:

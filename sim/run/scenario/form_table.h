@@ -333,10 +333,14 @@ FORM(TERM_LEAST, CONDITION, "term NODE RELATION COUNT", "expect term n1 >= 2", "
 FORM(TERM, CONDITION, "term NODE COUNT", "expect term n1 3", "its current term", .level = LEVEL_ROLE)
 FORM(VOTE_NONE, CONDITION, "vote NODE none", "expect vote n2 none", "it has not voted", .level = LEVEL_ROLE)
 FORM(VOTE, CONDITION, "vote NODE SOURCE", "expect vote n2 n1", "its vote in its term", .level = LEVEL_ROLE)
+FORM(COMMIT_SAME, CONDITION, "commit NODE RELATION SOURCE", "expect commit n1 == n2", "compare their commit indexes",
+     .level = LEVEL_LOG)
 FORM(COMMIT_LEAST, CONDITION, "commit NODE RELATION COUNT", "expect commit n1 >= 5",
      "compare its commit index with a number", .level = LEVEL_LOG)
 FORM(COMMIT, CONDITION, "commit NODE COUNT", "expect commit n1 5", "its commit index", .level = LEVEL_LOG)
-FORM(LAST, CONDITION, "last NODE ENTRY", "expect last n1 2/4", "its last entry", .level = LEVEL_LOG)
+FORM(LAST_SAME, CONDITION, "last NODE RELATION SOURCE", "expect last n1 >= n2",
+     "compare their last entries, first by term and then by index", .level = LEVEL_LOG)
+FORM(LAST, CONDITION, "last NODE [RELATION] ENTRY", "expect last n1 2/4", "its last entry", .level = LEVEL_LOG)
 FORM(LOG_SAME, CONDITION, "log NODE == SOURCE", "expect log n1 == n2", "equal logs", .level = LEVEL_LOG)
 FORM(LOG_HAS, CONDITION, "log NODE has COMMANDS", "expect log n1 has \"x=1\"",
      "an entry above its snapshot holds the command", .traits = TRAIT_EACH_COMMAND, .level = LEVEL_LOG)
@@ -344,8 +348,12 @@ FORM(LOG_EMPTY, CONDITION, "log NODE empty", "expect log n1 empty", "it has no e
      .level = LEVEL_LOG)
 FORM(LOG, CONDITION, "log NODE ENTRIES", "expect log n1 1/1..1/3 3/4", "the entries above its snapshot",
      .level = LEVEL_LOG)
+FORM(SNAPSHOT_SAME, CONDITION, "snapshot NODE RELATION SOURCE", "expect snapshot n1 == n2",
+     "compare the last indexes in their snapshots", .level = LEVEL_LOG)
 FORM(SNAPSHOT_AT, CONDITION, "snapshot NODE [RELATION] COUNT", "expect snapshot n1 8", "the last index in its snapshot",
      .level = LEVEL_LOG)
+FORM(WRITES_SAME, CONDITION, "writes NODE RELATION SOURCE", "expect writes n1 <= n2",
+     "compare their numbers of pending writes")
 FORM(WRITES, CONDITION, "writes NODE [RELATION] COUNT", "expect writes n1 2", "its number of pending writes")
 FORM(APPLIED_NONE, CONDITION, "applied NODE nothing", "expect applied n1 nothing", "it has executed no named command")
 FORM(APPLIED_HAS, CONDITION, "applied NODE has COMMANDS", "expect applied n1 has \"x=1\"",
@@ -376,7 +384,7 @@ FORM(CONFIG, CONDITION, "config NODE SET", "expect config n1 {n1 n2 n3}", "the v
      .level = LEVEL_LOG)
 FORM(LEARNERS, CONDITION, "learners NODE SET", "expect learners n1 {n4}", "the learners of its current configuration",
      .level = LEVEL_LOG)
-FORM(WAITING, CONDITION, "waiting SOURCE -> NODE [TYPE] COUNT", "expect waiting n1 -> n2 append 2",
+FORM(WAITING, CONDITION, "waiting SOURCE -> NODE [TYPE] [RELATION] COUNT", "expect waiting n1 -> n2 append 2",
      "the number of such packets in flight", .traits = TRAIT_ALSO_DOWN)
 FORM(REPLY, CONDITION, "reply COMMAND ANSWER", "expect reply \"x=1\" \"ok\"",
      "the state machine's reply to the command")

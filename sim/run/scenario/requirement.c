@@ -125,8 +125,9 @@ static const char *missing_means(const struct scenario *scenario, const struct s
         return unless(node_machine(impl)->open != NULL, "a state machine with files");
     case FORM_SNAPSHOT_BEGIN:
     case FORM_SNAPSHOT: return unless(facts->compacts_on_request, "log compaction on request");
+    case FORM_SNAPSHOT_SAME: return unless(node_has_snapshots(impl), "snapshots");
     case FORM_SNAPSHOT_AT:
-        return unless((s->index == 0 && s->word <= RELATION_EQUAL) || node_has_snapshots(impl),
+        return unless((s->index == 0 && s->relation <= RELATION_EQUAL) || node_has_snapshots(impl),
                       "snapshots");
     case FORM_REPLY:
     case FORM_REPLY_READ: return unless(node_has_machine(impl), "a state machine");

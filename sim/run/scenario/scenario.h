@@ -100,7 +100,7 @@ struct statement {
     node_id node, source;
     uint8_t word;    /* The place of a word in its list (argument.h), from 1. */
     bool has_option; /* A word such as `joint` or `garbage`, or `all` in the place of commands. */
-    uint8_t crash_kind;
+    uint8_t crash_kind, relation;
     /* The operands of one union never occur in the same form. Each has the name of its meaning. */
     union {
         uint32_t nth, key, watch, seeds;

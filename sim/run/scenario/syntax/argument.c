@@ -291,7 +291,7 @@ static bool read_relation(struct reader *r, const struct argument *a, struct sta
         reader_suggest(r, a->words[i]);
         if (strncmp(r->at, a->words[i], strlen(a->words[i])) != 0) continue;
         r->at += strlen(a->words[i]);
-        s->word = i;
+        s->relation = i;
         return true;
     }
     return reader_expect(r, a->what);
@@ -447,7 +447,7 @@ const struct argument argument_table[] = {
     {"ANY", offsetof(struct statement, word), "any", any, read_word, print_word, is_set_byte},
     {"CRASH", offsetof(struct statement, crash_kind), "power-loss, kill", crash_kinds, read_word,
      print_word, is_set_byte},
-    {"RELATION", offsetof(struct statement, word), "a relation such as == or >=", relations,
+    {"RELATION", offsetof(struct statement, relation), "a relation such as == or >=", relations,
      read_relation, print_word, is_set_byte},
     {"ROUND", offsetof(struct statement, word), "isolation, cut, restart, transfer or calm", rounds,
      read_word, print_word, is_set_byte},

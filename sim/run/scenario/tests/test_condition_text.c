@@ -34,6 +34,7 @@ static const struct {
     {"set observe calls\n", CONVERGE "expect not converged",
      "all live members have applied the same commands"},
     {"", "crash n2\nexpect term n1 == n2", "n1 is in term 1, and n2 is down"},
+    {"", "expect commit n2 == n1", "n2 has commit index 1, and n1 has commit index 2"},
     {"", "crash n1\nexpect term n2 == leader", "there is no leader"},
     {"", "timeout n3\nexpect vote n3 leader", "n3 votes for n3 in term 2 (leader is n1)"},
     {"", "crash n1\ncrash n2\nwipe n2\nrestart n2\nexpect vote n2 leader", "there is no leader"},

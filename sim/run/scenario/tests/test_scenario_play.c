@@ -42,6 +42,8 @@ static const char common[] = "cluster 3\nspare n4\nmode manual\n"
 
 /* After the lines of `prelude`, `holds` does and `fails` does not. */
 #define OPEN(n) "open n1 s" #n "\nsettle\n"
+/* The last entry of n1 is 1/6, and that of n2 is 2/5. */
+#define DEPOSED "isolate n1\npropose n1 \"z=3\" \"z=4\"\ntimeout n2\nsettle\n"
 
 static const struct {
     enum form form;
@@ -72,6 +74,16 @@ static const struct {
     {FORM_VOTE_NONE, "", "vote n4 none", "vote n2 none"},
     {FORM_VOTE, "", "vote n2 n1", "vote n2 n3"},
     {FORM_COMMIT_LEAST, "", "commit n1 >= 4", "commit n1 >= 5"},
+    {FORM_COMMIT_SAME, "", "commit n2 == n3", "commit n2 == leader"},
+    {FORM_COMMIT_SAME, "", "commit followers < n1", "commit n2 > n3"},
+    {FORM_LAST_SAME, "", "last n2 == n1", "last n4 >= n1"},
+    {FORM_LAST_SAME, "propose n1 \"z=3\"\n", "last n1 > n2", "last n1 == n2"},
+    {FORM_LAST_SAME, DEPOSED, "last n2 > n1", "last n2 < n1"},
+    {FORM_LAST, "", "last n2 > 1/3", "last n2 > 1/4"},
+    {FORM_LAST, "", "last n2 < 2/1", "last n2 != 1/4"},
+    {FORM_SNAPSHOT_SAME, "snapshot n1\n", "snapshot n1 > n2", "snapshot n1 == n2"},
+    {FORM_WRITES_SAME, "sync n1 hang\npropose n1 \"z=3\"\n", "writes n1 > n2", "writes n1 == n2"},
+    {FORM_WAITING, "heartbeat n1\n", "waiting n1 -> n2 append >= 1", "waiting n1 -> n2 > 1"},
     {FORM_COMMIT, "", "commit n1 4", "commit n2 4"},
     {FORM_LAST, "", "last n2 1/4", "last n2 1/3"},
     {FORM_LOG_SAME, "", "log n1 == n2", "log n1 == n4"},

@@ -38,7 +38,8 @@ static bool is_same(const struct scenario *s, const struct statement *a, const s
         a->set == b->set && a->other == b->other && a->set_aliases == b->set_aliases &&
         a->other_aliases == b->other_aliases && a->hold_us == b->hold_us &&
         a->ticked == b->ticked && a->is_negated == b->is_negated &&
-        a->crash_kind == b->crash_kind && a->item_count == b->item_count;
+        a->crash_kind == b->crash_kind && a->relation == b->relation &&
+        a->item_count == b->item_count;
     if (!has_same_numbers || !is_same_text(s, a->comment, t, b->comment)) return false;
     if (!is_same_text(s, a->name, t, b->name) || !is_same_text(s, a->value, t, b->value))
         return false;
@@ -191,6 +192,7 @@ static void draw_argument(struct scenario *s, struct statement *out, const struc
     else if (IS("TIME")) out->time_us = draw_time();
     else if (IS("CHECK")) out->word = (uint8_t)(1 + below(CHECK_COUNT));
     else if (IS("CRASH")) out->crash_kind = draw_word(a->words);
+    else if (IS("RELATION")) out->relation = draw_word(a->words);
     else if (a->words != NULL) out->word = draw_word(a->words);
     else if (IS("JOINT") || IS("STEADY") || IS("REDIRECTED") || IS("GARBAGE") || IS("SHORT") ||
              IS("MACHINE"))
