@@ -9,6 +9,7 @@
 #include "node/catalog/nodes.h"
 #include "run/plan/fit.h"
 #include "run/plan/profile.h"
+#include "run/scenario/conditions/empty_wait.h"
 #include "run/scenario/enabled.h"
 #include "run/scenario/export.h"
 #include "run/scenario/packets/packet_type.h"
@@ -188,6 +189,7 @@ bool play_take(struct play *p, const char *line) {
     struct statement taken = p->scenario.statements[count];
     struct statement replaced = p->scenario.statements[place];
     p->scenario.statements[place] = taken;
+    empty_waits_stop(&p->player);
     p->player.is_regression_test = false; /* A kept test would skip an impossible line. */
     play_one(p);
     bool is_possible = p->result.outcome != PLAY_IMPOSSIBLE && p->result.outcome != PLAY_UNMET;

@@ -74,6 +74,13 @@ void log_text_terms(const struct cluster *c, node_id id, uint32_t runs, uint64_t
     add_ranges(&log, log.last, runs, origin, "", out);
 }
 
+void log_text_held(const struct cluster *c, node_id id, struct text *out) {
+    enum { RUNS_SHOWN = 6 };
+    const struct node_view *v = cluster_view(c, id);
+    text_add(out, "n%u holds%s", id, v->last == v->snapshot.index ? " no entry" : "");
+    log_text_terms(c, id, RUNS_SHOWN, 0, out);
+}
+
 /* ---- the content of an entry ---- */
 
 /* A long text loses its middle, because names that are alike tend to differ at their end. */

@@ -11,6 +11,8 @@
  * last `runs` entries or ranges; 0: all. `origin` is added to each index. */
 void log_text_terms(const struct cluster *c, node_id id, uint32_t runs, uint64_t origin,
                     struct text *out);
+/* Adds "n2 holds 1/1..1/3 2/4". Only the end of a long log is shown, so that there is room for the entry that differs. */
+void log_text_held(const struct cluster *c, node_id id, struct text *out);
 
 /* Adds what the entry holds: the name of its command, a configuration, "session" or "no-op". */
 void log_text_content(const struct operation_names *names, const struct node_entry *e,

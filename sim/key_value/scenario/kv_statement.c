@@ -66,16 +66,26 @@ static bool has_reported(const struct kv_history *h, const struct statement *s, 
     return id != 0;
 }
 
+/* Returns NULL if the node has had no request for the key. */
+static const struct kv_operation *last_request(const struct kv_history *h, uint32_t key,
+                                               node_id id) {
+    FOR_EACH_OF_KEY (request, h, key)
+        if (kv_at(h, request)->node == id) return kv_at(h, request);
+    return NULL;
+}
+
+bool kv_statement_has_subject(const struct kv_history *h, const struct statement *s, node_id id) {
+    if (s->form == FORM_KV_WATCHED) return kv_names(h, s->watch).watch != 0;
+    return last_request(h, s->key, id) != NULL;
+}
+
 bool kv_statement_holds(const struct kv_history *h, const struct statement *s, node_id id,
                         struct text *is) {
     if (s->form == FORM_KV_WATCHED) return has_reported(h, s, is);
-    FOR_EACH_OF_KEY (request, h, s->key) {
-        const struct kv_operation *o = kv_at(h, request);
-        if (o->node != id) continue;
-        if (is != NULL) kv_add_operation(is, o);
-        if (s->form == FORM_KV_RESULT) return o->result + 1 == s->word;
-        return kv_is_read(o->type) && o->result == KV_OK && o->value == s->stored;
-    }
-    if (is != NULL) text_add(is, "n%u has had no request for k%u", id, s->key);
-    return false;
+    const struct kv_operation *o = last_request(h, s->key, id);
+    if (is != NULL && o == NULL) text_add(is, "n%u has had no request for k%u", id, s->key);
+    if (o == NULL) return false;
+    if (is != NULL) kv_add_operation(is, o);
+    if (s->form == FORM_KV_RESULT) return o->result + 1 == s->word;
+    return kv_is_read(o->type) && o->result == KV_OK && o->value == s->stored;
 }

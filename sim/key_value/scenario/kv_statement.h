@@ -16,6 +16,8 @@ const char *kv_statement_missing(const struct scenario *scenario, const struct s
 /* `is` gets the present state, unless it is NULL. REQUIRES: TRAIT_KV_CONDITION. */
 bool kv_statement_holds(const struct kv_history *h, const struct statement *s, node_id id,
                         struct text *is);
+/* True if the request or the watch of that condition exists. */
+bool kv_statement_has_subject(const struct kv_history *h, const struct statement *s, node_id id);
 /* True if, on a store, the condition is about the nodes' own copies of keys. */
 static inline bool kv_statement_needs_copies(const struct statement *s) {
     return s->form == FORM_APPLIED || s->form == FORM_APPLIED_HAS || s->form == FORM_CONVERGED;

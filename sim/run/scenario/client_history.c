@@ -8,9 +8,23 @@
 
 #include "cluster/world/command.h"
 
-void client_history_begin(struct client_history *l) {
+/* Only a log at the start lets a condition name a recorded command. */
+static bool may_mean_recorded(const struct scenario *s, const struct statement *line) {
+    if (grammar_table[line->form].kind != KIND_CONDITION ||
+        !statement_has(line, TRAIT_EACH_COMMAND))
+        return false;
+    for (uint32_t i = 0; i < statement_command_count(line); i++)
+        if (scenario_text(s, scenario_command(s, line, i))[0] != '"') return true;
+    return line->has_option;
+}
+
+void client_history_begin(struct client_history *l, const struct scenario *s) {
+    l->follows_recorded = false;
+    for (size_t i = 0; i < s->statement_count && !l->follows_recorded; i++)
+        l->follows_recorded = may_mean_recorded(s, &s->statements[i]);
+    memset(l->buckets, 0, sizeof l->buckets);
     l->command_count = l->session_count = l->read_count = l->executed_count = 0;
-    l->applied = 0;
+    l->applied = l->proposals = l->replies = 0;
     l->change = l->transfer = (struct client_history_request){0};
     l->lost_disks = 0;
     memset(l->recorded, 0, sizeof l->recorded);
@@ -28,16 +42,58 @@ static bool is_same(const struct scenario *s, text_id a, text_id b) {
  * and another executed. Their numbers differ by multiples of CLIENT_HISTORY_COMMANDS_MAX. */
 static bool is_request_of(const struct client_history_command *command, uint64_t operation) {
     uint64_t back = command->command - operation;
-    if (command->session != 0 || client_of(operation) != client_of(command->command))
+    if (command->session != 0 || command->is_recorded ||
+        client_of(operation) != client_of(command->command))
         return back == 0;
     return operation <= command->command && back % CLIENT_HISTORY_COMMANDS_MAX == 0;
 }
 
+/* These two return 1 + the place of the command; 0: there is none. */
+static uint32_t place_of_name(const struct client_history *l, const struct scenario *s,
+                              text_id name) {
+    uint32_t place = l->buckets[scenario_bucket(s, name)];
+    while (place != 0 && !is_same(s, l->commands[place - 1].name, name))
+        place = l->commands[place - 1].previous;
+    return place;
+}
+
+/* Only the number of a command with a session, or of a recorded one, does not follow from its place. */
+static uint32_t place_of_number(const struct client_history *l, uint64_t operation) {
+    const uint32_t own = (uint32_t)((operation - 1) % CLIENT_HISTORY_COMMANDS_MAX);
+    if (own < l->command_count && is_request_of(&l->commands[own], operation)) return own + 1;
+    if (l->session_count == 0 && !l->follows_recorded) return 0;
+    for (uint32_t i = 0; i < l->command_count; i++)
+        if (is_request_of(&l->commands[i], operation)) return i + 1;
+    return 0;
+}
+
 static struct client_history_command *find_command(struct client_history *l,
                                                    const struct scenario *s, text_id name) {
-    for (uint32_t i = 0; i < l->command_count; i++)
-        if (is_same(s, l->commands[i].name, name)) return &l->commands[i];
-    return NULL;
+    const uint32_t place = place_of_name(l, s, name);
+    return place != 0 ? &l->commands[place - 1] : NULL;
+}
+
+static struct client_history_command *command_of_number(struct client_history *l, uint64_t number) {
+    const uint32_t place = place_of_number(l, number);
+    return place != 0 ? &l->commands[place - 1] : NULL;
+}
+
+/* Fills the first free place, which add_command() then takes. REQUIRES: there is one. */
+static struct client_history_command *prepare_command(struct client_history *l,
+                                                      const struct scenario *s, text_id name) {
+    assert(l->command_count < CLIENT_HISTORY_COMMANDS_MAX);
+    const uint64_t recorded = client_history_recorded(scenario_text(s, name));
+    const uint64_t own = command_of(CONFIG_CLIENTS_MAX + 1, l->command_count + 1);
+    l->commands[l->command_count] = (struct client_history_command){
+        .name = name, .is_recorded = recorded != 0, .command = recorded != 0 ? recorded : own};
+    return &l->commands[l->command_count];
+}
+
+static void add_command(struct client_history *l, const struct scenario *s) {
+    struct client_history_command *command = &l->commands[l->command_count++];
+    uint16_t *bucket = &l->buckets[scenario_bucket(s, command->name)];
+    command->previous = *bucket;
+    *bucket = (uint16_t)l->command_count;
 }
 
 static struct client_history_session *find_session(struct client_history *l,
@@ -49,9 +105,14 @@ static struct client_history_session *find_session(struct client_history *l,
 
 const struct client_history_command *
 client_history_command(const struct client_history *l, const struct scenario *s, text_id name) {
-    for (uint32_t i = 0; i < l->command_count; i++)
-        if (is_same(s, l->commands[i].name, name)) return &l->commands[i];
-    return NULL;
+    const uint32_t place = place_of_name(l, s, name);
+    return place != 0 ? &l->commands[place - 1] : NULL;
+}
+
+const struct client_history_command *client_history_command_of(const struct client_history *l,
+                                                               uint64_t operation) {
+    const uint32_t place = place_of_number(l, operation);
+    return place != 0 ? &l->commands[place - 1] : NULL;
 }
 
 const struct client_history_read *client_history_find_read(const struct client_history *l,
@@ -66,13 +127,13 @@ bool client_history_is_pending(const struct client_history *l, const struct scen
     const struct client_history_read *read = client_history_find_read(l, s, name);
     if (read != NULL) return read->state == CLIENT_HISTORY_READ_PENDING;
     const struct client_history_command *command = client_history_command(l, s, name);
-    return command != NULL && !command->is_acknowledged && !command->is_refused &&
+    return command != NULL && !command->any.is_acknowledged && !command->is_refused &&
            !command->has_error;
 }
 
 text_id client_history_name(const struct client_history *l, uint64_t operation) {
-    for (uint32_t i = 0; i < l->command_count; i++)
-        if (is_request_of(&l->commands[i], operation)) return l->commands[i].name;
+    const struct client_history_command *command = client_history_command_of(l, operation);
+    if (command != NULL) return command->name;
     for (uint32_t i = 0; i < l->session_count; i++)
         if (l->sessions[i].command == operation) return l->sessions[i].name;
     for (uint32_t i = 0; i < l->read_count; i++)
@@ -119,6 +180,8 @@ static bool is_in_order(struct client_history *l, const struct action *a) {
 
 /* ---- requests ---- */
 
+static const char too_many_commands[] = "there are too many named commands";
+
 /* The checks follow the commands of a session: they belong to one client, which numbers them. The
  * workload has the lowest clients. The checks know no more than CONFIG_CLIENTS_MAX: the sessions
  * after that many have clients above the one of commands without a session. */
@@ -154,18 +217,15 @@ static const char *propose_named(struct client_history *l, const struct scenario
     struct client_history_session *session = find_session(l, s, statement->value);
     bool is_new = command == NULL;
     if (is_new) {
-        if (l->command_count == CLIENT_HISTORY_COMMANDS_MAX)
-            return "there are too many named commands";
-        command = &l->commands[l->command_count];
-        *command = (struct client_history_command){.name = statement->name};
-        command->command = command_of(CONFIG_CLIENTS_MAX + 1, l->command_count + 1);
+        if (l->command_count == CLIENT_HISTORY_COMMANDS_MAX) return too_many_commands;
+        command = prepare_command(l, s, statement->name);
     }
     if (!is_new && command->session == 0) command->command += CLIENT_HISTORY_COMMANDS_MAX;
     if (statement->value != 0 && session == NULL) return "the session was never opened";
     const char *problem =
         session == NULL ? NULL : propose_in_session(l, session, command, is_new, statement->serial);
     if (problem != NULL) return problem;
-    if (is_new) l->command_count++;
+    if (is_new) add_command(l, s);
     out->u.request.command = command->command;
     out->u.request.session = command->session;
     out->u.request.serial = command->serial;
@@ -188,7 +248,12 @@ const char *client_history_propose(struct client_history *l, const struct scenar
     out->u.request.session = client_history_recorded_session(l, scenario_text(s, statement->value));
     if (statement->value != 0 && out->u.request.session == 0) return "the session is not open yet";
     out->u.request.serial = statement->serial;
-    return is_in_order(l, out) ? NULL : "a client repeats only its last command, in its session";
+    if (!is_in_order(l, out)) return "a client repeats only its last command, in its session";
+    if (!l->follows_recorded || find_command(l, s, statement->name) != NULL) return NULL;
+    if (l->command_count == CLIENT_HISTORY_COMMANDS_MAX) return too_many_commands;
+    prepare_command(l, s, statement->name);
+    add_command(l, s);
+    return NULL;
 }
 
 const char *client_history_open(struct client_history *l, const struct scenario *s,
@@ -235,33 +300,41 @@ const char *client_history_read_again(const struct client_history *l, const stru
 uint64_t client_history_begin_with(struct client_history *l, const struct scenario *s,
                                    const struct scenario_item *entry) {
     uint64_t recorded = client_history_recorded(scenario_text(s, entry->name));
-    if (recorded != 0) return recorded;
+    if (recorded != 0 && !l->follows_recorded) return recorded;
     struct client_history_command *command = find_command(l, s, entry->name);
     if (command != NULL) return command->command;
-    assert(l->command_count < CLIENT_HISTORY_COMMANDS_MAX);
-    command = &l->commands[l->command_count++];
-    *command = (struct client_history_command){
-        .name = entry->name,
-        .command = command_of(CONFIG_CLIENTS_MAX + 1, l->command_count),
-        .term = entry->term,
-        .index = entry->index};
+    command = prepare_command(l, s, entry->name);
+    command->proposals = 1;
+    command->term = entry->term;
+    command->index = entry->index;
+    add_command(l, s);
     return command->command;
 }
 
 /* ---- what became of them ---- */
 
-static struct client_history_command *command_of_number(struct client_history *l, uint64_t number) {
-    for (uint32_t i = 0; i < l->command_count; i++)
-        if (is_request_of(&l->commands[i], number)) return &l->commands[i];
+static struct client_history_read *read_of_handle(struct client_history *l, uint64_t handle) {
+    for (uint32_t i = 0; i < l->read_count; i++)
+        if (l->reads[i].handle == handle) return &l->reads[i];
     return NULL;
 }
 
+/* A retry in a session is the same command, which is executed only once, but it needs a reply of its own. */
 static void note_proposal(struct client_history *l, const struct cluster *c, const struct action *a,
                           bool is_refused) {
     struct client_history_command *command = command_of_number(l, a->u.request.command);
     if (command == NULL) return;
+    if (a->u.request.session != 0) {
+        command->counted.is_acknowledged = false;
+    } else if (command->counted.is_applied || command->counted.is_acknowledged) {
+        command->counted = (struct client_history_fate){0};
+        command->first_counted = command->command;
+    }
+    command->has_error = command->is_lost = false;
     command->is_refused = is_refused;
-    command->has_error = false;
+    command->index = 0;
+    command->proposals++;
+    l->proposals++;
     const struct node_view *v = cluster_view(c, a->node);
     if (is_refused || v->last == v->snapshot.index) return;
     struct node_entry entry = c->impl->entry(cluster_node(c, a->node), v->last);
@@ -271,10 +344,19 @@ static void note_proposal(struct client_history *l, const struct cluster *c, con
     command->is_lost = v->last <= l->applied; /* A leader that is cut off appends it too late. */
 }
 
+void client_history_count_all(struct client_history *l, const struct scenario *s, text_id name) {
+    struct client_history_command *command = find_command(l, s, name);
+    command->counted = command->any;
+    command->first_counted = 0;
+}
+
 void client_history_note_request(struct client_history *l, const struct cluster *c,
                                  const struct action *a) {
     bool is_refused = record_is_refusal(&c->record);
     if (a->type == ACTION_PROPOSE) note_proposal(l, c, a, is_refused);
+    struct client_history_read *read =
+        a->type == ACTION_READ ? read_of_handle(l, a->u.request.command) : NULL;
+    if (read != NULL) read->is_requested = true;
     const struct client_history_request request = {c->record.number, is_refused};
     if (a->type == ACTION_RECONFIGURE) l->change = request;
     if (a->type == ACTION_TRANSFER) l->transfer = request;
@@ -288,7 +370,8 @@ static void note_appended(struct client_history *l, const struct cluster *c, nod
     for (uint64_t index = from; index <= v->last && index > v->snapshot.index; index++) {
         struct node_entry entry = c->impl->entry(cluster_node(c, id), index);
         struct client_history_command *command = command_of_number(l, entry.command);
-        if (entry.type != NODE_COMMAND || command == NULL) continue;
+        if (entry.type != NODE_COMMAND || command == NULL || entry.command != command->command)
+            continue;
         command->term = entry.term;
         command->index = index;
         command->is_lost = index <= l->applied;
@@ -323,6 +406,7 @@ static void note_late_refusal(struct client_history *l, const struct refusal *re
     struct client_history_command *command = command_of_number(l, refusal->operation);
     bool is_last = command != NULL && command->command == refusal->operation;
     if (!is_last || !refusal->is_late) return;
+    l->replies++;
     command->has_error = true;
     if (refusal->is_definite) command->is_refused = true;
 }
@@ -336,6 +420,18 @@ static void note_executed(struct client_history *l, uint64_t index, text_id name
     if (l->executed_count == CLIENT_HISTORY_EXECUTED_MAX) return;
     l->executed[l->executed_count].index = index;
     l->executed[l->executed_count++].name = name;
+}
+
+/* The fact is FACT_APPLY or FACT_ANSWER. */
+static void add_to_fate(struct client_history_fate *fate, const struct fact *fact) {
+    const enum node_verdict verdict = fact->u.applied.verdict;
+    if (verdict == NODE_EXPIRED) fate->is_expired = true;
+    if (fact->type == FACT_ANSWER) {
+        if (verdict != NODE_EXPIRED) fate->is_acknowledged = true;
+        return;
+    }
+    fate->is_applied = true;
+    if (verdict == NODE_EXECUTED && fate->executed == 0) fate->executed = fact->u.applied.index;
 }
 
 /* Every state machine applies the same entries: the first one that does defines what they are. */
@@ -353,9 +449,10 @@ static void note_applied(struct client_history *l, const struct fact *fact) {
         if (command->index == index) command->is_lost = !is_it || is_other_term;
         if (command->index >= skipped_from && command->index < index && entry->term == 0)
             command->is_lost = true;
-        if (is_it) command->is_applied = true;
-        if (is_it && fact->u.applied.verdict == NODE_EXPIRED) command->is_expired = true;
-        if (is_it && fact->u.applied.verdict == NODE_EXECUTED)
+        if (!is_it) continue;
+        add_to_fate(&command->any, fact);
+        if (entry->command >= command->first_counted) add_to_fate(&command->counted, fact);
+        if (fact->u.applied.verdict == NODE_EXECUTED && !command->is_recorded)
             note_executed(l, index, command->name);
     }
 }
@@ -372,16 +469,13 @@ static void note_answer(struct client_history *l, const struct fact *fact) {
     uint64_t number = fact->u.applied.entry.command;
     if (fact->u.applied.entry.type == NODE_SESSION) note_opened(l, number, fact->u.applied.index);
     struct client_history_command *command = command_of_number(l, number);
-    if (command != NULL && fact->u.applied.verdict != NODE_EXPIRED) command->is_acknowledged = true;
-    if (command != NULL && fact->u.applied.verdict == NODE_EXPIRED) command->is_expired = true;
+    if (command != NULL) {
+        l->replies++;
+        add_to_fate(&command->any, fact);
+        if (number >= command->first_counted) add_to_fate(&command->counted, fact);
+    }
     for (uint32_t i = 0; i < l->session_count; i++)
         if (l->sessions[i].command == number) l->sessions[i].index = fact->u.applied.index;
-}
-
-static struct client_history_read *read_of_handle(struct client_history *l, uint64_t handle) {
-    for (uint32_t i = 0; i < l->read_count; i++)
-        if (l->reads[i].handle == handle) return &l->reads[i];
-    return NULL;
 }
 
 bool client_history_has_ended(const struct client_history *l, uint64_t read) {

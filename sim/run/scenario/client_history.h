@@ -14,13 +14,24 @@ enum {
     CLIENT_HISTORY_OPENED_MAX = 4096
 };
 
+/* What has become of any of several proposals. */
+struct client_history_fate {
+    uint64_t executed; /* The index at which it was first executed; 0: it was not. */
+    bool is_applied, is_acknowledged, is_expired;
+};
+
 struct client_history_command {
     text_id name;
-    uint64_t command, session, serial; /* As nodes saw it in its last proposal. */
-    uint64_t term, index; /* The entry that a leader made of it last; index 0: none did. */
-    bool is_refused;      /* When it was proposed last. */
-    bool has_error;       /* That proposal has got a late refusal, which may be indefinite. */
-    bool is_applied, is_acknowledged, is_expired, is_lost;
+    uint16_t previous;  /* 1 + the place of the command before it in its bucket; 0: none. */
+    bool is_recorded;   /* Its name is its number, as in "c1.3". */
+    uint32_t proposals; /* Those that a node has got; an entry at the start counts as one. */
+    uint64_t command, session, serial; /* As nodes see it in its newest proposal. */
+    uint64_t first_counted;            /* The number with which it has last started over, or 0. */
+    struct client_history_fate counted, any; /* Of the proposals from that one on, and of all. */
+    /* The rest is about the last proposal. */
+    uint64_t term, index; /* The entry that a leader made of it; index 0: none did. */
+    bool is_refused, is_lost;
+    bool has_error; /* It has got a late refusal, which may be indefinite. */
 };
 
 struct client_history_session {
@@ -38,13 +49,18 @@ enum client_history_read_state {
 struct client_history_read {
     text_id name;
     uint64_t handle;
+    bool is_requested; /* False: its line was skipped. */
     enum client_history_read_state state;
     uint64_t index; /* Served: up to there the state machine had applied entries. */
 };
 
 struct client_history {
     uint32_t command_count, session_count, read_count, executed_count;
+    uint64_t proposals, replies; /* Of all named commands. */
+    /* Recorded commands are followed like named ones, because a condition may be about them. */
+    bool follows_recorded;
     struct client_history_command commands[CLIENT_HISTORY_COMMANDS_MAX];
+    uint16_t buckets[SCENARIO_BUCKETS]; /* 1 + the place of the newest command in each; 0: none. */
     struct client_history_session sessions[CLIENT_HISTORY_SESSIONS_MAX];
     struct client_history_read reads[CLIENT_HISTORY_READS_MAX];
     /* Named commands in the order in which state machines execute them. */
@@ -70,7 +86,7 @@ struct client_history {
     } opened[CLIENT_HISTORY_OPENED_MAX];
 };
 
-void client_history_begin(struct client_history *l);
+void client_history_begin(struct client_history *l, const struct scenario *s);
 
 /* The request that a statement makes, to be asked of its node. NULL, or why that cannot be asked: a
  * literal. */
@@ -92,11 +108,18 @@ void client_history_note_request(struct client_history *l, const struct cluster 
                                  const struct action *a);
 void client_history_observe(struct client_history *l, const struct cluster *c);
 
+/* Undoes the last time that the command has started over, and all earlier ones. */
+void client_history_count_all(struct client_history *l, const struct scenario *s, text_id name);
+
 /* Names are compared as texts. NULL: nobody has used that name. */
 const struct client_history_command *client_history_command(const struct client_history *l,
                                                             const struct scenario *s, text_id name);
 const struct client_history_read *client_history_find_read(const struct client_history *l,
                                                            const struct scenario *s, text_id name);
+
+/* Returns the command of which the operation is any proposal, or NULL. */
+const struct client_history_command *client_history_command_of(const struct client_history *l,
+                                                               uint64_t operation);
 
 /* True if the command or read of that name has been requested, and has got no reply of any kind. */
 bool client_history_is_pending(const struct client_history *l, const struct scenario *s,

@@ -229,8 +229,8 @@ void recorder_begin(struct recorder *r, struct scenario *out, const char *title,
                            .scenario = out,
                            .config = *config,
                            .needs_times = config->lease_us > 0 || config->check_quorum != 0};
-    client_history_begin(&r->history);
     scenario_begin(out);
+    client_history_begin(&r->history, out);
     add_line(out, "title \"%s\"", title);
     add_line(out, "cluster %u", config->nodes);
     add_spares(out, config);

@@ -44,7 +44,11 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->loaded = p->planned.count = 0;
     p->log = (struct played_log){0};
     p->symptom = (struct symptom_watch){0};
-    client_history_begin(&p->history);
+    p->list.line = (struct list_line){0};
+    p->waits.has_begun = false;
+    p->after_step = NULL;
+    memset(p->kv_buckets, 0, sizeof p->kv_buckets);
+    client_history_begin(&p->history, scenario);
     liveness_script_begin(&p->liveness, simulator->cluster);
 }
 
@@ -100,6 +104,7 @@ void player_observe(struct player *p) {
     if (outer_max != NULL && *outer_max < events_max) events_max = *outer_max;
     p->has_ended = checks_violation(p->simulator->checks) != NULL ||
                    checks_undecided(p->simulator->checks) != NULL || c->events >= events_max;
+    if (p->after_step != NULL && !p->has_ended) p->after_step(p);
 }
 
 guarantee_set player_broken_by(const struct player *p, const struct action *a) {

@@ -1,12 +1,14 @@
 /* player.h - the state of a running scenario, and the primitive operations on it.
  *
- * The player has seven layers, and calls only go down:
+ * The player has nine layers, and calls only go down:
  *
  *     scenario_play   the loop over the statements, and the verdict
  *     player_elect    the statement `elect`
  *     player_action   the actions of one statement
  *     player_settle   the actions of `settle`, which the fuzzer also takes one by one
+ *     empty_wait      the lines that have nothing to wait for
  *     condition       the conditions of `expect` and `run until`
+ *     list_condition  those that apply to each command of a list
  *     player_alias    the nodes and commands for which roles, names and lists stand
  *     player          one action or one event, followed by the checks */
 #ifndef PLAYER_H
@@ -16,6 +18,7 @@
 #include "client_history.h"
 #include "cluster/world/guarantee.h"
 #include "played.h"
+#include "run/scenario/conditions/condition_state.h"
 #include "run/scenario/liveness/liveness_script.h"
 #include "run/scenario/packets/planned_faults.h"
 #include "run/seed/run.h"
@@ -86,8 +89,14 @@ struct player {
     struct kv_name {
         text_id name;
         kv_id operation;
+        uint32_t previous; /* The number of the request before it in its bucket; 0: none. */
+        bool starts_over;  /* An earlier proposal of its command had already succeeded. */
     } kv_names[PLAYER_KV_NAMES_MAX];
-    uint32_t kv_name_count;
+    uint32_t kv_name_count;                /* These requests have numbers from 1. */
+    uint32_t kv_buckets[SCENARIO_BUCKETS]; /* The newest one in each. */
+    struct list_memory list;
+    struct empty_waits waits;
+    void (*after_step)(struct player *p); /* player_observe() ends with it, unless it is NULL. */
     guarantee_set enforced;
     bool is_varied; /* See variation.h. */
     bool is_reproducer, is_regression_test;

@@ -112,8 +112,7 @@ const char *player_resolve(const struct player *p, struct statement *s) {
     return exist ? NULL : "there is no such node";
 }
 
-/* Returns the nodes of a set that stands in the place of the node. Without any, it returns the node 0. */
-static node_set each_node(const struct player *p, const struct statement *s) {
+node_set player_each_node(const struct player *p, const struct statement *s) {
     if (!scenario_is_set(p->scenario, s->node)) return node_bit(0);
     struct statement as_set = *s;
     as_set.node = 0;
@@ -124,38 +123,31 @@ static node_set each_node(const struct player *p, const struct statement *s) {
     return player_resolve(p, &as_set) == NULL && as_set.set != 0 ? as_set.set : node_bit(0);
 }
 
-/* Returns 0 after the last one. `all` stands for the quoted commands of the lines `propose` so far. */
-static text_id next_command(const struct player *p, const struct statement *s,
-                            struct case_cursor *at) {
+struct statement player_for_node(const struct statement *s, node_id id) {
+    struct statement one = *s;
+    if (id != 0) one.node = id;
+    if (id != 0 && s->node == SCENARIO_LISTED) one.set = one.set_aliases = 0;
+    return one;
+}
+
+text_id player_next_command(const struct player *p, const struct statement *s,
+                            struct command_cursor *at) {
     const struct scenario *scenario = p->scenario;
     for (; at->line < (s->has_option ? p->next : 1); at->line++, at->item = 0) {
         const struct statement *list = s->has_option ? &scenario->statements[at->line] : s;
-        if (s->has_option &&
-            (list->form != FORM_PROPOSE || scenario_text(scenario, list->name)[0] != '"'))
-            continue;
+        if (s->has_option && list->form != FORM_PROPOSE) continue;
         if (at->item < statement_command_count(list))
             return scenario_command(scenario, list, at->item++);
     }
     return 0;
 }
 
-bool player_next_case(const struct player *p, const struct statement *s, struct case_cursor *at,
-                      struct statement *out) {
-    if (!at->has_begun) *at = (struct case_cursor){.has_begun = true, .nodes = each_node(p, s)};
-    for (; at->nodes != 0; at->nodes &= at->nodes - 1, at->line = at->item = 0) {
-        *out = *s;
-        if (at->nodes != node_bit(0)) out->node = node_set_first(at->nodes);
-        if (out->node != s->node && s->node == SCENARIO_LISTED) out->set = out->set_aliases = 0;
-        if (statement_has(s, TRAIT_EACH_COMMAND)) {
-            out->name = next_command(p, s, at);
-            out->item_count = 0;
-            out->has_option = false;
-            if (out->name != 0) return true;
-        } else if (at->item++ == 0) {
-            return true;
-        }
-    }
-    return false;
+struct statement player_for_command(const struct statement *s, text_id name) {
+    struct statement one = *s;
+    one.name = name;
+    one.item_count = 0;
+    one.has_option = false;
+    return one;
 }
 
 void player_let(struct player *p, const struct statement *s) {

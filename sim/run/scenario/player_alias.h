@@ -8,18 +8,18 @@
  * says which one stands for no node. */
 const char *player_resolve(const struct player *p, struct statement *s);
 
-/* A line with a set in the place of its node, or with a list of commands, has one case for each node and
- * command. Any other line is its own single case, and so is one whose set is empty, which player_resolve()
- * rejects. A cursor starts with all fields 0. */
-struct case_cursor {
-    bool has_begun;
-    node_set nodes; /* Those that are left. */
-    size_t line;    /* With `all`, the statement whose commands come next. */
-    uint32_t item;
-};
-/* Writes the next case as a statement. Returns false if none is left. */
-bool player_next_case(const struct player *p, const struct statement *s, struct case_cursor *at,
-                      struct statement *out);
+/* Returns the nodes of a set that stands in the place of the node. Any other line gets the node 0, and so does one whose
+ * set is empty, which player_resolve() rejects. */
+node_set player_each_node(const struct player *p, const struct statement *s);
+/* Returns the line for one of those nodes. */
+struct statement player_for_node(const struct statement *s, node_id id);
+
+/* Returns the next command of the line's list, or 0 after the last one. `all` stands for the commands of the lines
+ * `propose` so far. */
+text_id player_next_command(const struct player *p, const struct statement *s,
+                            struct command_cursor *at);
+/* Returns the line for one of those commands. */
+struct statement player_for_command(const struct statement *s, text_id name);
 
 /* Performs `let`. REQUIRES: the statement is resolved. */
 void player_let(struct player *p, const struct statement *s);

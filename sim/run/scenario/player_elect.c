@@ -5,10 +5,10 @@
 #include "base/common/node_set.h"
 #include "cluster/world/presumed_leader.h"
 #include "cluster/world/wire/wire_traffic.h"
-#include "condition.h"
 #include "missing_votes.h"
 #include "player_action.h"
 #include "player_settle.h"
+#include "run/scenario/conditions/condition.h"
 
 enum {
     ATTEMPTS_MAX = 12,
@@ -53,7 +53,7 @@ static void await_votes(struct player *p, const struct statement *leads) {
     uint64_t until_us = c->clock_us + c->config.election_us_min;
     if (c->is_manual) player_settle(p, cluster_ids(c), leads);
     else
-        while (!p->has_ended && (leads == NULL || !condition_holds(p, leads, NULL)))
+        while (!p->has_ended && (leads == NULL || !condition_holds(p, leads)))
             if (!player_run_event(p, until_us)) return;
 }
 
@@ -139,7 +139,7 @@ const char *player_elect(struct player *p, const struct statement *s) {
         await_votes(p, NULL);
         return NULL;
     }
-    for (int attempt = 0; !p->has_ended && !condition_holds(p, &leads, NULL); attempt++) {
+    for (int attempt = 0; !p->has_ended && !condition_holds(p, &leads); attempt++) {
         if (attempt == ATTEMPTS_MAX) return explain_defeat(p, leads.node);
         start_election(p, leads.node, attempt >= (c->is_manual ? UNFORCED_ATTEMPTS : 1));
         await_votes(p, &leads);

@@ -2,7 +2,7 @@
 #include "player_settle.h"
 
 #include "cluster/world/transport.h"
-#include "condition.h"
+#include "run/scenario/conditions/condition.h"
 #include "variation.h"
 
 static bool stays(const struct player *p, const struct settling *g, const struct packet *packet) {
@@ -63,7 +63,7 @@ static struct action find_action(const struct player *p, const struct settling *
 }
 
 bool player_next_settling(struct player *p, const struct settling *g, struct action *out) {
-    if (g->until != NULL && condition_holds(p, g->until, NULL)) return false;
+    if (g->until != NULL && condition_holds(p, g->until)) return false;
     *out = find_action(p, g);
     return out->type != ACTION_TYPE_COUNT;
 }

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/common/hash.h"
+
 /* Makes room for `more` elements behind the first `count`; false: there is no memory. */
 static bool make_room(struct scenario *s, void **array, size_t size, size_t count, size_t more,
                       size_t *capacity) {
@@ -74,6 +76,11 @@ void scenario_remove(struct scenario *s, enum form form) {
     for (size_t i = 0; i < s->statement_count; i++)
         if (s->statements[i].form != form) s->statements[count++] = s->statements[i];
     s->statement_count = count;
+}
+
+uint32_t scenario_bucket(const struct scenario *s, text_id name) {
+    const char *text = scenario_text(s, name);
+    return (uint32_t)(XXH3_64bits(text, strlen(text)) % SCENARIO_BUCKETS);
 }
 
 const struct statement *scenario_find(const struct scenario *s, enum form form) {

@@ -186,6 +186,9 @@ static inline text_id scenario_command(const struct scenario *s, const struct st
                                        uint32_t i) {
     return statement->item_count > 0 ? s->items[statement->item_first + i].name : statement->name;
 }
+/* Equal texts have the same bucket, so a table of names can chain them by it. */
+enum { SCENARIO_BUCKETS = 1024 };
+uint32_t scenario_bucket(const struct scenario *s, text_id name);
 /* The first statement of that form; NULL: there is none. */
 const struct statement *scenario_find(const struct scenario *s, enum form form);
 /* True if its form has any of these traits. */
@@ -200,6 +203,12 @@ static inline enum form_effect statement_effect(const struct statement *s) {
 }
 /* True if a statement between the two ends the effect of `s`: a heal that of links, or a restart that of its node. */
 bool statement_is_undone(const struct statement *s, const struct statement *end);
+/* A proposal of a command that has already succeeded starts over, so that the earlier success meets no further condition.
+ * This is true if the condition is about the earlier proposals too, so that `not` overlooks none of them. A refusal or a loss
+ * is always that of the last proposal. */
+static inline bool statement_denies_all_proposals(const struct statement *s) {
+    return s->is_negated && s->form != FORM_REFUSED && s->form != FORM_LOST;
+}
 /* True if it needs time to pass by itself, as in mode timed. */
 bool statement_needs_time(const struct statement *s);
 /* Returns why the parts of the statement do not go together, or NULL. */

@@ -158,7 +158,7 @@ struct parser {
     node_set started;         /* Nodes with a line `start`. */
     struct name_set commands, sessions, reads;
     size_t named_sessions, named_reads; /* Without the recorded ones. */
-    bool has_cluster, has_action, has_liveness;
+    bool has_cluster, has_action, has_liveness, has_proposal;
     bool has_unread_line; /* It may have named a command or a read, so names are not checked. */
     struct scenario_suggestions *suggestions; /* NULL: they are not wanted. */
     enum form end;                            /* The expectation that ends the scenario. */
@@ -168,6 +168,7 @@ struct parser {
 static void note_names(struct parser *p, const struct statement *s) {
     struct scenario *scenario = p->scenario;
     if (statement_has(s, TRAIT_LET)) scenario_add_name(scenario, s);
+    if (s->form == FORM_PROPOSE) p->has_proposal = true;
     if (s->form == FORM_OPEN) name_set_add(&p->sessions, scenario, s->value);
     if (s->form == FORM_READ) name_set_add(&p->reads, scenario, s->value);
     for (uint32_t i = 0; i < s->item_count && s->form == FORM_START; i++)
@@ -225,7 +226,7 @@ static bool check_read(struct parser *p, const struct statement *s) {
 }
 
 static bool check_commands(struct parser *p, const struct statement *s) {
-    if (s->has_option && p->commands.count == 0)
+    if (s->has_option && !p->has_proposal)
         return reader_complain(&p->reader, p->reader.name_at, "no line above proposes a command");
     for (uint32_t i = 0; i < statement_command_count(s); i++)
         if (!check_command(p, scenario_command(p->scenario, s, i), p->reader.name_at)) return false;

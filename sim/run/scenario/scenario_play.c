@@ -12,10 +12,8 @@
 #include "cluster/liveness/goal.h"
 #include "cluster/world/link_quality.h"
 #include "cluster/world/wire/wire_traffic.h"
-#include "condition.h"
 #include "key_value/final_reads/final_reads.h"
 #include "key_value/rules/miss.h"
-#include "key_value/scenario/kv_commands.h"
 #include "key_value/scenario/kv_statement.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/node_pair.h"
@@ -24,6 +22,9 @@
 #include "player_elect.h"
 #include "player_load.h"
 #include "player_settle.h"
+#include "run/scenario/conditions/condition.h"
+#include "run/scenario/conditions/empty_wait.h"
+#include "run/scenario/conditions/list_condition.h"
 #include "run/scenario/idle/idle_period.h"
 #include "run/scenario/kept/kept_test.h"
 #include "run/scenario/liveness/pending.h"
@@ -39,9 +40,8 @@ static void settle_until(struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
     const node_id id = s->ticked;
     for (int ticks = 0; player_settle(p, cluster_ids(c), s) == NULL; ticks++) {
-        kv_commands_poll(p, s);
-        if (id == 0 || ticks == PLAYER_TICKS_MAX || p->has_ended || condition_holds(p, s, NULL))
-            return;
+        condition_poll(p, s);
+        if (id == 0 || ticks == PLAYER_TICKS_MAX || p->has_ended || condition_holds(p, s)) return;
         bool leads = cluster_view(c, id)->role == NODE_LEADER;
         struct action fire = {.type = leads ? ACTION_HEARTBEAT : ACTION_TIMEOUT, .node = id};
         if (player_act(p, &fire) != ACTION_OK) return;
@@ -52,13 +52,13 @@ static void settle_until(struct player *p, const struct statement *s) {
 static void run_until(struct player *p, const struct statement *s, uint64_t until_us) {
     const struct cluster *c = p->simulator->cluster;
     if (c->is_manual) settle_until(p, s);
-    do kv_commands_poll(p, s);
-    while (!c->is_manual && !condition_holds(p, s, NULL) && player_run_event(p, until_us));
+    do condition_poll(p, s);
+    while (!c->is_manual && !condition_holds(p, s) && player_run_event(p, until_us));
 }
 
 /* ---- the liveness phase ---- */
 
-/* The client history and the symptom follow the liveness phase, which run_resume() drives. */
+/* The client history, the symptom and the waits follow the liveness phase, which run_resume() drives. */
 struct liveness_observer {
     struct observer observer; /* First: the observer is this. */
     struct player *player;
@@ -70,6 +70,7 @@ static void observe_liveness(struct observer *self, const struct cluster *c,
     struct player *p = ((struct liveness_observer *)self)->player;
     client_history_observe(&p->history, c);
     player_observe_symptom(p);
+    if (p->after_step != NULL) p->after_step(p);
 }
 
 /* Nodes that crashed come back, unless they were stopped or have lost their vote, and nodes that were
@@ -166,14 +167,18 @@ static void report_symptom(struct player *p) {
              p->scenario->symptom.reason);
 }
 
-/* Returns true if the expectation is met after each event until then. */
-static bool stays_met(struct player *p, const struct statement *s, uint64_t until_us) {
-    while (player_run_event(p, until_us)) {
-        kv_commands_poll(p, s);
-        if (p->has_ended) break;
-        if (!condition_holds(p, s, NULL)) return false;
-    }
-    return true;
+/* Evaluates the condition now, and after each event until then. A line with `not` may lack its node at some of these
+ * moments, but not at all of them. */
+static enum truth evaluate_until(struct player *p, const struct statement *s, uint64_t until_us) {
+    bool has_held = false;
+    do {
+        const enum truth truth = condition_evaluate(p, s, NULL);
+        if (truth == TRUTH_TRUE) has_held = true;
+        else if (truth == TRUTH_FALSE || !s->is_negated) return truth;
+        if (!player_run_event(p, until_us)) break;
+        condition_poll(p, s);
+    } while (!p->has_ended);
+    return has_held || p->has_ended ? TRUTH_TRUE : TRUTH_NO_SUBJECT;
 }
 
 /* The condition must hold now, and for the time after `for`. A lenient play takes the same time. */
@@ -181,17 +186,27 @@ static void require(struct player *p, const struct statement *s) {
     char is[sizeof p->result->text] = "";
     struct text text = text_begin(is, sizeof is);
     const bool lasts = !p->simulator->cluster->is_manual && s->hold_us != 0;
-    const uint64_t from_us = now_us(p);
+    const uint64_t from_us = now_us(p), events = p->simulator->cluster->events;
     if (p->has_ended) return;
-    if (condition_holds(p, s, NULL)) {
+    const enum truth truth = lasts && !p->options->is_lenient
+                                 ? evaluate_until(p, s, after(p, s->hold_us))
+                                 : condition_evaluate(p, s, NULL);
+    if (truth == TRUTH_TRUE) {
+        list_condition_note_met(p, s);
         if (lasts && p->options->is_lenient) player_run(p, after(p, s->hold_us));
-        if (!lasts || p->options->is_lenient || stays_met(p, s, after(p, s->hold_us))) return;
+        if (!p->options->is_lenient && empty_wait_problem(p) != NULL)
+            fail(p, PLAY_UNMET, empty_wait_problem(p));
+        return;
+    }
+    if (truth == TRUTH_NO_SUBJECT && s->is_negated) {
+        text_add(&text, "the line tests nothing, because ");
+    } else if (p->simulator->cluster->events != events) {
         text_add(&text, "after ");
         text_add_seconds(&text,
                          (now_us(p) - from_us) * p->written_us / player_us(p, p->written_us));
         text_add(&text, ", ");
     }
-    condition_holds(p, s, &text);
+    condition_evaluate(p, s, &text);
     fail(p, PLAY_UNMET, is);
 }
 
@@ -202,7 +217,7 @@ static void expect(struct player *p, const struct statement *s) {
     if (is_end) report_symptom(p);
     const bool is_timed = !p->simulator->cluster->is_manual;
     if (is_timed && s->clause_us != 0) run_until(p, s, after(p, s->clause_us));
-    else kv_commands_poll(p, s);
+    else condition_poll(p, s);
     if (!p->options->is_lenient) require(p, s);
     else if (is_timed && s->hold_us != 0 && !p->has_ended) player_run(p, after(p, s->hold_us));
 }
@@ -259,15 +274,27 @@ static const char *act_once(struct player *p, const struct statement *written) {
     }
 }
 
-/* An action for a set of nodes is possible if it is so for any of them, like `crash all`. A list of
- * commands needs all of them. */
+/* A list of commands needs all of them. */
+static const char *act_for_each_command(struct player *p, const struct statement *written) {
+    struct command_cursor at = {0};
+    const char *problem = NULL;
+    for (text_id name;
+         problem == NULL && !p->has_ended && (name = player_next_command(p, written, &at)) != 0;) {
+        const struct statement one = player_for_command(written, name);
+        problem = act_once(p, &one);
+    }
+    return problem;
+}
+
+/* An action for a set of nodes is possible if it is so for any of them, like `crash all`. */
 static const char *act(struct player *p, const struct statement *written) {
-    struct statement one;
+    if (statement_has(written, TRAIT_EACH_COMMAND)) return act_for_each_command(p, written);
     const char *problem = NULL;
     bool is_possible = false;
-    for (struct case_cursor at = {0}; !p->has_ended && player_next_case(p, written, &at, &one);) {
+    FOR_EACH_NODE (id, player_each_node(p, written)) {
+        if (p->has_ended) break;
+        const struct statement one = player_for_node(written, id);
         problem = act_once(p, &one);
-        if (problem != NULL && statement_has(written, TRAIT_EACH_COMMAND)) return problem;
         is_possible |= problem == NULL;
     }
     return is_possible ? NULL : problem;
@@ -518,6 +545,7 @@ void scenario_play_to(struct player *p, size_t count) {
         out->statement = p->next - 1;
         if (s->form == FORM_VIOLATION) check_ignored_miss(p);
         if (p->has_ended) break;
+        if (!p->options->is_lenient) empty_waits_update(p);
         play(p, s);
         if (p->has_ended) break;
     }

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "run/scenario/condition.h"
+#include "run/scenario/conditions/condition.h"
 
 /* ---- drawing ---- */
 
@@ -187,7 +187,7 @@ static void edit_elect(struct near_run *r, uint64_t *random) {
     const uint32_t attempts = has_roles ? ATTEMPTS : 1 + random_below(random, ATTEMPTS);
     if (has_roles && one_in(random, 3)) group.until = &leads;
     for (uint32_t i = 1; i <= attempts; i++) {
-        if (has_roles && condition_holds(&r->player, &leads, NULL)) return;
+        if (has_roles && condition_holds(&r->player, &leads)) return;
         if (i == ATTEMPTS)
             FOR_EACH_NODE (id, nodes & running(c) & ~leaders(c)) fire(r, id);
         if (may_overtake && (i == ATTEMPTS || one_in(random, 2)))

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "near_edit.h"
-#include "run/scenario/condition.h"
+#include "run/scenario/conditions/condition.h"
 #include "run/scenario/player_alias.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_play.h"
@@ -124,7 +124,7 @@ static void play_condition(struct near_run *r, const struct statement *s) {
     if (s->hold_us != 0) near_wait(r, after_us(r, s->hold_us), NULL);
     for (int i = 0; c->is_manual && i < PLAYER_TICKS_MAX; i++) {
         settle(r, cluster_ids(c), s);
-        if (id == 0 || condition_holds(&r->player, s, NULL)) return;
+        if (id == 0 || condition_holds(&r->player, s)) return;
         const bool leads = cluster_view(c, id)->role == NODE_LEADER;
         if (!near_do(r,
                      (struct statement){.form = leads ? FORM_HEARTBEAT : FORM_TIMEOUT, .node = id}))

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/os/exit_code.h"
-#include "run/scenario/condition.h"
+#include "run/scenario/conditions/condition.h"
 #include "run/scenario/scenario_play.h"
 #include "run/scenario/scenario_print.h"
 
@@ -168,7 +168,7 @@ static void pass_time(struct near_run *r, uint64_t written_us) {
 void near_wait(struct near_run *r, uint64_t written_us, const struct statement *until) {
     const struct cluster *c = r->cluster;
     while (!c->is_manual && !near_has_ended(r)) {
-        if (until != NULL && condition_holds(&r->player, until, NULL)) return;
+        if (until != NULL && condition_holds(&r->player, until)) return;
         r->at_point(r);
         if (c->queue.count == 0) break;
         const uint64_t due_us = queue_at(&c->queue, 0).due_us;

@@ -113,7 +113,8 @@ let old = leader
 crash old kill
 heal
 timeout stale
-run until not leader != old within 1ms
+run until not leader old within 1ms
+expect not leader != old
 expect alive {stale} for 1s
 """
 

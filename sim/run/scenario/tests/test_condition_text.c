@@ -57,6 +57,9 @@ static const struct {
     {"", "expect not applied all has all", "n1 has executed \"x=1\""},
     {"", REFUSED "expect acknowledged all", "\"y=1\" was refused, not acknowledged"},
     {"", REFUSED "expect not refused \"x=1\" \"y=1\"", "\"y=1\" was refused, not acknowledged"},
+    {"", "expect refused change", "no membership change was requested"},
+    {"", "expect match n1 -> n1 0", "n1 has no such peer"},
+    {"", "expect next n2 -> n1 3", "n2 does not lead"},
     {"", "crash n1\nexpect leader != n1", "no live node leads"},
     {"", "tick n1 until not leader n1", "n1 leads term 1"},
 };

@@ -94,7 +94,8 @@ static const struct {
      "1:15: the statement is incomplete; expected a relation such as == or >= or a number"},
     {"expect term n1 x",
      "1:16: 'x' is not valid here; expected a relation such as == or >= or a number"},
-    {"expect commit n1 >= ", "1:21: the statement is incomplete; expected a node such as n1 or a number"},
+    {"expect commit n1 >= ",
+     "1:21: the statement is incomplete; expected a node such as n1 or a number"},
     {"expect last n1 4", "1:16: '4' is not valid here; expected a relation such as == or >= or an "
                          "entry as term/index, such as 2/4"},
     {"expect last n1 1/2 1/3",

@@ -12,10 +12,11 @@
 #include "cluster/world/presumed_leader.h"
 #include "key_value/scenario/kv_commands.h"
 #include "key_value/scenario/kv_statement.h"
+#include "list_condition.h"
 #include "node/machine/excerpt.h"
 #include "node/machine/replicas.h"
-#include "player_alias.h"
 #include "run/scenario/packets/packet_type.h"
+#include "run/scenario/player_alias.h"
 #include "run/scenario/syntax/argument.h"
 
 typedef unsigned long long ull; /* For printf. */
@@ -38,9 +39,9 @@ static const struct node_view *view_of(const struct query *q) {
     return cluster_view(q->cluster, q->node);
 }
 
-/* Compares a number by the statement's relation. Of a commit index, only two bounds may be known. */
-static bool compare_bounds(const struct query *q, uint64_t least, uint64_t most, uint64_t wanted) {
-    switch (q->statement->relation) {
+/* Of a commit index, only two bounds may be known. */
+static bool relates(enum relation relation, uint64_t least, uint64_t most, uint64_t wanted) {
+    switch (relation) {
     case RELATION_UNEQUAL: return least > wanted || most < wanted;
     case RELATION_AT_LEAST: return most >= wanted;
     case RELATION_AT_MOST: return least <= wanted;
@@ -51,7 +52,7 @@ static bool compare_bounds(const struct query *q, uint64_t least, uint64_t most,
 }
 
 static bool compare(const struct query *q, uint64_t number, uint64_t wanted) {
-    return compare_bounds(q, number, number, wanted);
+    return relates(q->statement->relation, number, number, wanted);
 }
 
 /* ---- leaders, terms and votes ---- */
@@ -89,7 +90,8 @@ static bool is_vote(const struct query *q) {
 static bool is_commit(const struct query *q) {
     uint64_t commit = view_of(q)->commit, wanted = q->statement->index;
     SAY(q, "n%u has commit index %llu", q->node, (ull)commit);
-    return compare_bounds(q, commit, cluster_commit_bound(q->cluster, q->node), wanted);
+    return relates(q->statement->relation, commit, cluster_commit_bound(q->cluster, q->node),
+                   wanted);
 }
 
 /* Of two last entries, the greater one is that of the more up-to-date log (5.4.1). */
@@ -112,13 +114,8 @@ static uint64_t term_at(const struct cluster *c, node_id id, uint64_t index) {
     return c->impl->entry(cluster_node(c, id), index).term;
 }
 
-/* Only the end of a long log is shown, so that there is room for the entry that differs. */
 static void say_log(const struct query *q, node_id id) {
-    enum { RUNS_SHOWN = 6 };
-    const struct node_view *v = cluster_view(q->cluster, id);
-    SAY(q, "n%u holds", id);
-    if (v->last == v->snapshot.index) SAY(q, " no entry");
-    if (q->is != NULL) log_text_terms(q->cluster, id, RUNS_SHOWN, 0, q->is);
+    if (q->is != NULL) log_text_held(q->cluster, id, q->is);
 }
 
 static void say_content(const struct query *q, uint64_t index) {
@@ -131,24 +128,6 @@ static bool is_command(const struct query *q, uint64_t index, text_id name) {
     struct node_entry entry = q->cluster->impl->entry(cluster_node(q->cluster, q->node), index);
     return entry.type == NODE_COMMAND &&
            client_history_has_name(&q->player->history, q->player->scenario, entry.command, name);
-}
-
-static bool has_command(const struct query *q) {
-    enum { ENTRIES_SHOWN = 6 };
-    const struct node_view *v = view_of(q);
-    say_log(q, q->node);
-    for (uint64_t i = v->snapshot.index + 1; i <= v->last; i++) {
-        if (!is_command(q, i, q->statement->name)) continue;
-        SAY(q, "; it is entry %llu", (ull)i);
-        return true;
-    }
-    bool is_long = v->last - v->snapshot.index > ENTRIES_SHOWN;
-    uint64_t first = 1 + (is_long ? v->last - ENTRIES_SHOWN : v->snapshot.index);
-    for (uint64_t i = first; i <= v->last; i++) {
-        SAY(q, "%s", i > first ? ", " : is_long ? ": ..., " : ": ");
-        say_content(q, i);
-    }
-    return false;
 }
 
 /* Whether the entry holds the command or the configuration that the statement gives it, if any. */
@@ -224,13 +203,17 @@ static bool has_writes(const struct query *q) {
     return compare(q, pending, q->statement->count);
 }
 
+static bool leads_peer(const struct query *q) {
+    struct node_members m = cluster_members(q->cluster, q->node);
+    node_set peers = node_members_all(&m) & ~node_bit(q->node);
+    return view_of(q)->role == NODE_LEADER && node_set_has(peers, q->statement->source);
+}
+
 /* What a leader knows of another member. */
 static bool is_progress(const struct query *q) {
     node_id peer = q->statement->source;
     const void *node = cluster_node(q->cluster, q->node);
-    struct node_members m = cluster_members(q->cluster, q->node);
-    node_set peers = node_members_all(&m) & ~node_bit(q->node);
-    if (view_of(q)->role != NODE_LEADER || !node_set_has(peers, peer)) {
+    if (!leads_peer(q)) {
         SAY(q, "n%u %s", q->node,
             view_of(q)->role == NODE_LEADER ? "has no such peer" : "does not lead");
         return false;
@@ -282,24 +265,17 @@ static bool compare_nodes(const struct query *q) {
 /* The number of named commands that the node has executed. */
 static uint32_t count_executed(const struct query *q) {
     const struct client_history *l = &q->player->history;
-    uint32_t count = 0;
-    while (count < l->executed_count &&
-           l->executed[count].index <= q->cluster->processes[q->node].applied)
-        count++;
-    return count;
+    uint32_t least = 0;
+    for (uint32_t most = l->executed_count; least < most;) {
+        const uint32_t middle = (least + most) / 2;
+        if (l->executed[middle].index <= q->cluster->processes[q->node].applied) least = middle + 1;
+        else most = middle;
+    }
+    return least;
 }
 
 static const char *executed_name(const struct query *q, uint32_t i) {
     return scenario_text(q->player->scenario, q->player->history.executed[i].name);
-}
-
-static bool has_applied(const struct query *q) {
-    const char *name = scenario_text(q->player->scenario, q->statement->name);
-    const uint32_t count = count_executed(q);
-    uint32_t i = 0;
-    while (i < count && strcmp(executed_name(q, i), name) != 0) i++;
-    SAY(q, "n%u has%s executed %s", q->node, i < count ? "" : " not", name);
-    return i < count;
 }
 
 /* Of a long list, the part around the first difference is shown. */
@@ -307,6 +283,7 @@ static bool has_history(const struct query *q) {
     enum { SHOWN_BEFORE = 4, SHOWN_MAX = 12 };
     const struct scenario *s = q->player->scenario;
     const uint32_t count = count_executed(q), wanted = statement_command_count(q->statement);
+    if (q->is == NULL && count != wanted) return false;
     uint32_t same = 0;
     while (same < count && same < wanted &&
            strcmp(executed_name(q, same),
@@ -324,51 +301,25 @@ static bool has_history(const struct query *q) {
     return same == count && count == wanted;
 }
 
-/* The entries up to history.applied need no search, because some node has applied them. */
-static bool is_committed(const struct query *q, const struct client_history_command *command) {
-    const struct cluster *c = q->cluster;
-    if (command->is_applied || command->is_acknowledged) return true;
-    FOR_EACH_NODE (id, c->level >= LEVEL_LOG ? cluster_ids(c) : 0) {
-        if (!c->processes[id].is_alive) continue;
-        const struct query of_node = {.player = q->player, .cluster = c, .node = id};
-        const struct node_view *v = cluster_view(c, id);
-        for (uint64_t i = q->player->history.applied + 1; i <= v->commit && i <= v->last; i++)
-            if (i > v->snapshot.index && is_command(&of_node, i, q->statement->name)) return true;
-    }
-    return false;
-}
-
-static bool has_become(const struct query *q) {
-    const char *name = scenario_text(q->player->scenario, q->statement->name);
-    const struct client_history_command *command =
-        client_history_command(&q->player->history, q->player->scenario, q->statement->name);
-    if (command == NULL) {
-        SAY(q, "%s was not proposed", name);
-        return false;
-    }
-    SAY(q, "%s was%s%s%s%s", name, command->is_refused ? " refused" : " accepted",
-        command->is_acknowledged ? ", acknowledged" : ", not acknowledged",
-        command->is_expired ? ", expired" : "", command->is_lost ? ", lost" : "");
-    if (q->statement->form == FORM_EXPIRED && !command->is_expired) SAY(q, ", not expired");
-    if (q->statement->form == FORM_LOST && !command->is_lost) SAY(q, ", not lost");
-    switch (q->statement->form) {
-    case FORM_COMMITTED:
-        SAY(q, is_committed(q, command) ? ", committed" : ", not committed");
-        return is_committed(q, command);
-    case FORM_ACKNOWLEDGED: return command->is_acknowledged;
-    case FORM_REFUSED: return command->is_refused;
-    case FORM_EXPIRED: return command->is_expired;
-    case FORM_LOST: return command->is_lost;
-    default: assert(false); return false;
-    }
+static const struct client_history_request *request_of(const struct query *q) {
+    const struct client_history *l = &q->player->history;
+    return q->statement->form == FORM_REFUSED_CHANGE ? &l->change : &l->transfer;
 }
 
 static bool is_request_refused(const struct query *q) {
-    const struct client_history *l = &q->player->history;
-    bool is_refused =
-        q->statement->form == FORM_REFUSED_CHANGE ? l->change.is_refused : l->transfer.is_refused;
-    SAY(q, "the last request was %s", is_refused ? "refused" : "accepted");
-    return is_refused;
+    const struct client_history_request *request = request_of(q);
+    const bool is_change = q->statement->form == FORM_REFUSED_CHANGE;
+    if (request->step == 0)
+        SAY(q, "no %s was requested", is_change ? "membership change" : "leadership transfer");
+    else SAY(q, "the last request was %s", request->is_refused ? "refused" : "accepted");
+    return request->is_refused;
+}
+
+/* Returns NULL if the read was not requested. */
+static const struct client_history_read *read_of(const struct query *q) {
+    const struct client_history_read *read =
+        client_history_find_read(&q->player->history, q->player->scenario, q->statement->value);
+    return read != NULL && read->is_requested ? read : NULL;
 }
 
 /* The name of the last command that had been executed up to that index; 0: none. */
@@ -381,8 +332,7 @@ static text_id value_at(const struct client_history *l, uint64_t index) {
 
 static bool has_read(const struct query *q) {
     const struct scenario *s = q->player->scenario;
-    const struct client_history_read *read =
-        client_history_find_read(&q->player->history, s, q->statement->value);
+    const struct client_history_read *read = read_of(q);
     if (read == NULL) {
         SAY(q, "the read was not requested");
         return false;
@@ -416,11 +366,7 @@ static bool is_reply(const struct query *q) {
     char quoted[REPLICA_REPLY_SIZE];
     const char *expected = scenario_text(p->scenario, is_read ? s->name : s->value);
     uint64_t operation = client_history_operation(&p->history, p->scenario, s->name);
-    if (is_read) {
-        const struct client_history_read *read =
-            client_history_find_read(&p->history, p->scenario, s->value);
-        operation = read == NULL ? 0 : read->handle;
-    }
+    if (is_read) operation = read_of(q) == NULL ? 0 : read_of(q)->handle;
     if (!checks_reply(p->simulator->checks, operation, quoted, sizeof quoted)) {
         SAY(q, "the state machine has answered nothing");
         return false;
@@ -576,7 +522,6 @@ static bool answer(const struct query *q) {
     case FORM_COMMIT: return is_commit(q);
     case FORM_LAST: return is_last(q);
     case FORM_LOG_SAME: return is_log_of(q);
-    case FORM_LOG_HAS: return has_command(q);
     case FORM_LOG_EMPTY:
     case FORM_LOG: return is_log(q);
     case FORM_SNAPSHOT_AT: return is_snapshot(q);
@@ -585,12 +530,6 @@ static bool answer(const struct query *q) {
     case FORM_NEXT: return is_progress(q);
     case FORM_APPLIED_NONE:
     case FORM_APPLIED: return has_history(q);
-    case FORM_APPLIED_HAS: return has_applied(q);
-    case FORM_COMMITTED:
-    case FORM_ACKNOWLEDGED:
-    case FORM_REFUSED:
-    case FORM_EXPIRED:
-    case FORM_LOST: return has_become(q);
     case FORM_REFUSED_CHANGE:
     case FORM_REFUSED_TRANSFER: return is_request_refused(q);
     case FORM_CONFIG_JOINT:
@@ -620,39 +559,134 @@ static bool answer(const struct query *q) {
     return false;
 }
 
+/* A condition that does not hold is false only if all that it is about exists. */
+static bool has_subject(const struct query *q) {
+    const struct player *p = q->player;
+    const struct statement *s = q->statement;
+    if (kv_commands_translates(q->cluster, s)) return kv_commands_has_subject(p, s);
+    if (statement_has(s, TRAIT_KV_CONDITION))
+        return kv_statement_has_subject(&q->cluster->kv_history, s, q->node);
+    switch (s->form) {
+    case FORM_TERM_SAME:
+    case FORM_COMMIT_SAME:
+    case FORM_LAST_SAME:
+    case FORM_SNAPSHOT_SAME:
+    case FORM_WRITES_SAME: return q->cluster->processes[s->source].is_alive;
+    case FORM_MATCH:
+    case FORM_NEXT: return leads_peer(q);
+    case FORM_REFUSED_CHANGE:
+    case FORM_REFUSED_TRANSFER: return request_of(q)->step != 0;
+    case FORM_REPLY: return list_condition_count(p, s) > 0;
+    case FORM_REPLY_READ:
+    case FORM_READ_PENDING:
+    case FORM_READ_REFUSED:
+    case FORM_READ_SERVED:
+    case FORM_READ_NOTHING:
+    case FORM_READ_VALUE: return read_of(q) != NULL;
+    default: return true;
+    }
+}
+
+static enum truth truth_of(const struct statement *s, bool holds) {
+    return holds != s->is_negated ? TRUTH_TRUE : TRUTH_FALSE;
+}
+
+static bool is_down(const struct cluster *c, const struct statement *s) {
+    return s->node != 0 && !statement_has(s, TRAIT_ALSO_DOWN) && !c->processes[s->node].is_alive;
+}
+
+/* A node that is down has no role, but its other state is only hidden. */
+static enum truth evaluate_resolved(struct player *p, const struct query *q) {
+    const struct statement *s = q->statement;
+    if (is_down(q->cluster, s)) {
+        SAY(q, "n%u is down", s->node);
+        return s->form == FORM_ROLE ? truth_of(s, false) : TRUTH_NO_SUBJECT;
+    }
+    if (statement_has(s, TRAIT_EACH_COMMAND)) return list_condition_evaluate(p, s, q->is);
+    const bool holds = answer(q);
+    return holds || has_subject(q) ? truth_of(s, holds) : TRUTH_NO_SUBJECT;
+}
+
 static void say_alias(const struct query *q, node_id alias, node_id id) {
     if (alias > NODE_MAX) SAY(q, " (%s is n%u)", scenario_alias(q->player->scenario, alias), id);
 }
 
-static bool holds_in_case(const struct player *p, const struct statement *written,
-                          struct text *is) {
-    struct statement s = *written;
+/* `alive candidate` asks whether some node has that role. */
+static bool asks_for_role(const struct statement *s) {
+    return s->form == FORM_ALIVE && s->node >= SCENARIO_LEADER && s->node <= SCENARIO_CANDIDATE;
+}
+
+/* A store shows no history, so there `applied` is about each of its commands. */
+static struct statement line_for(const struct player *p, const struct statement *written,
+                                 node_id id) {
+    struct statement s = player_for_node(written, id);
+    if (s.form == FORM_APPLIED && !s.is_negated &&
+        kv_commands_translates(p->simulator->cluster, &s))
+        s.form = FORM_APPLIED_HAS;
+    return s;
+}
+
+static enum truth evaluate_for(struct player *p, const struct statement *written, node_id id,
+                               struct text *is) {
+    struct statement s = line_for(p, written, id);
+    const node_id node = s.node;
     const char *problem = player_resolve(p, &s);
     const struct query q = {
         .player = p, .cluster = p->simulator->cluster, .statement = &s, .node = s.node, .is = is};
     if (problem != NULL) {
         SAY(&q, "%s", problem);
-        return false;
+        return asks_for_role(written) ? truth_of(written, false) : TRUTH_NO_SUBJECT;
     }
-    const bool is_down = s.node != 0 && !statement_has(&s, TRAIT_ALSO_DOWN) &&
-                         !q.cluster->processes[s.node].is_alive;
-    if (is_down) SAY(&q, "n%u is down", s.node);
-    const bool holds = !is_down && answer(&q);
-    say_alias(&q, written->node, s.node);
+    const enum truth truth = evaluate_resolved(p, &q);
+    say_alias(&q, node, s.node);
     say_alias(&q, written->source, s.source);
-    return holds;
+    return truth;
 }
 
-/* The whole line applies to each node of a set, and to each command of a list. So one case in which the
- * condition holds already fails a line with `not`. The text describes the first case that fails the line. */
-bool condition_holds(const struct player *p, const struct statement *written, struct text *is) {
-    struct statement one;
-    bool has_case = false;
-    for (struct case_cursor at = {0}; player_next_case(p, written, &at, &one); has_case = true) {
-        if (holds_in_case(p, &one, NULL) != written->is_negated) continue;
-        if (is != NULL) holds_in_case(p, &one, is);
-        return false;
+/* The whole line applies to each node of a set. With `not`, it passes over the nodes that are down, as long as one is left.
+ * The text describes the first node that fails the line. */
+enum truth condition_evaluate(struct player *p, const struct statement *written, struct text *is) {
+    const node_set nodes = player_each_node(p, written);
+    bool has_held = false;
+    FOR_EACH_NODE (id, nodes) {
+        const enum truth truth = evaluate_for(p, written, id, NULL);
+        has_held |= truth == TRUTH_TRUE;
+        if (truth == TRUTH_TRUE || (truth == TRUTH_NO_SUBJECT && written->is_negated)) continue;
+        return is != NULL ? evaluate_for(p, written, id, is) : truth;
     }
-    if (!has_case && is != NULL) text_add(is, "no command was proposed");
-    return has_case;
+    if (has_held) return TRUTH_TRUE;
+    return is != NULL ? evaluate_for(p, written, node_set_first(nodes), is) : TRUTH_NO_SUBJECT;
+}
+
+void condition_poll(struct player *p, const struct statement *written) {
+    if (!kv_commands_needs_polls(p->simulator->cluster, written)) return;
+    FOR_EACH_NODE (id, player_each_node(p, written)) {
+        struct statement s = line_for(p, written, id);
+        if (player_resolve(p, &s) != NULL || is_down(p->simulator->cluster, &s)) continue;
+        if (statement_has(&s, TRAIT_EACH_COMMAND)) list_condition_poll(p, &s);
+        else kv_commands_poll(p, &s);
+    }
+}
+
+static bool states_absence(const struct scenario *scenario, const struct statement *s) {
+    switch (s->form) {
+    case FORM_LEADER_NONE:
+    case FORM_VOTE_NONE:
+    case FORM_LOG_EMPTY:
+    case FORM_APPLIED_NONE:
+    case FORM_READ_PENDING:
+    case FORM_NO_VIOLATION: return true;
+    case FORM_KV_RESULT: return s->word == 1 + KV_PENDING;
+    case FORM_TERM_LEAST:
+    case FORM_TERM:
+    case FORM_COMMIT_LEAST:
+    case FORM_COMMIT:
+    case FORM_SNAPSHOT_AT: return relates(s->relation, 0, 0, s->count);
+    case FORM_LAST: return relates(s->relation, 0, 0, scenario_items(scenario, s)->index);
+    default: return false;
+    }
+}
+
+bool condition_denies(const struct scenario *scenario, const struct statement *s) {
+    return states_absence(scenario, s) != s->is_negated;
 }

@@ -1,0 +1,95 @@
+/* empty_wait.c - keeps the set of lines that have had nothing to wait for. */
+#include "empty_wait.h"
+
+#include <string.h>
+
+#include "condition.h"
+
+enum { WORD_BITS = 64 };
+
+static uint64_t bit_of(size_t line) { return (uint64_t)1 << line % WORD_BITS; }
+
+/* A line with `for` tests something in any case. */
+static bool only_waits(const struct statement *s) {
+    const bool waits =
+        s->clause == CLAUSE_UNTIL || (s->clause == CLAUSE_EXPECT && s->clause_us != 0);
+    return waits && s->hold_us == 0 && s->form != FORM_NO_GROWTH;
+}
+
+/* A cluster returns to these states, and only its seed and its implementation decide whether it has left them. */
+static bool is_resting_state(const struct empty_waits *w, const struct statement *s) {
+    if (s->form == (s->is_negated ? FORM_DOWN : FORM_ALIVE)) return w->has_random_faults;
+    return !s->is_negated && (s->form == FORM_ROLE || s->form == FORM_CONVERGED ||
+                              s->form == FORM_WRITES || s->source != 0);
+}
+
+/* A request may be answered in the step that makes it, so its absence counts as the time before the answer. For a denial,
+ * it does not: the line is about the time since its node or request exists. */
+static bool has_something_to_wait_for(struct player *p, const struct statement *s) {
+    if (p->waits.has_stepped && is_resting_state(&p->waits, s)) return true;
+    const enum truth truth = condition_evaluate(p, s, NULL);
+    return truth == TRUTH_FALSE || (truth == TRUTH_NO_SUBJECT && !condition_denies(p->scenario, s));
+}
+
+static void evaluate_lines(struct player *p) {
+    struct empty_waits *w = &p->waits;
+    for (size_t word = 0; w->count > 0 && word * WORD_BITS < w->line_count; word++) {
+        for (uint64_t rest = w->lines[word]; rest != 0; rest &= rest - 1) {
+            const size_t line = word * WORD_BITS + (size_t)__builtin_ctzll(rest);
+            if (!has_something_to_wait_for(p, &p->scenario->statements[line])) continue;
+            w->lines[word] &= ~bit_of(line);
+            w->count--;
+        }
+    }
+}
+
+static void after_step(struct player *p) {
+    p->waits.has_stepped = true;
+    evaluate_lines(p);
+}
+
+/* Only a recorded run, which has no such lines, can be longer than a file. */
+static void begin(struct player *p) {
+    const struct scenario *s = p->scenario;
+    struct empty_waits *w = &p->waits;
+    w->has_begun = true;
+    w->has_stepped = false;
+    w->has_random_faults =
+        scenario_find(s, FORM_FAULTS) != NULL || scenario_find(s, FORM_FAULTS_SWARM) != NULL;
+    w->line_count = s->statement_count <= SCENARIO_LINES_MAX ? s->statement_count : 0;
+    w->count = 0;
+    memset(w->lines, 0, (w->line_count + WORD_BITS - 1) / WORD_BITS * sizeof w->lines[0]);
+    for (size_t line = 0; line < w->line_count; line++) {
+        if (!only_waits(&s->statements[line])) continue;
+        w->lines[line / WORD_BITS] |= bit_of(line);
+        w->count++;
+    }
+    p->after_step = after_step;
+}
+
+void empty_waits_update(struct player *p) {
+    if (!p->waits.has_begun) begin(p);
+    evaluate_lines(p);
+}
+
+void empty_waits_stop(struct player *p) {
+    p->waits.has_begun = true;
+    p->waits.line_count = p->waits.count = 0;
+    p->after_step = NULL;
+}
+
+#define EMPTY "that was never otherwise, so the line waits for nothing; "
+
+const char *empty_wait_problem(const struct player *p) {
+    const size_t line = p->next - 1;
+    const struct statement *s = &p->scenario->statements[line];
+    if (line >= p->waits.line_count || (p->waits.lines[line / WORD_BITS] & bit_of(line)) == 0)
+        return NULL;
+    if (s->form == FORM_NO_VIOLATION)
+        return EMPTY "let time pass before 'expect no violation', as in 'run 5s'";
+    if (p->simulator->cluster->is_manual)
+        return EMPTY "to require that it stays so, write 'expect' after the actions";
+    if (s->clause == CLAUSE_UNTIL)
+        return EMPTY "to require that it stays so, write 'expect CONDITION for TIME'";
+    return EMPTY "to require that it stays so, write 'for' instead of 'within'";
+}
