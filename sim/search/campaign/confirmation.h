@@ -1,4 +1,4 @@
-/* confirmation.h - lets one process run many jobs, and confirms each failure in a new process.
+/* confirmation.h - lets one process run many of raftsim's own tests or trials, and confirms each failure in a new process.
  *
  * Starting Python or a JVM takes longer than most scenarios, so a worker keeps its program from one job to the next, as it does
  * from one seed to the next. A node may wrongly leave state there. The result of a failed job is therefore always that of a new

@@ -1,11 +1,12 @@
 /* scenario_batch.h - runs scenario jobs in parallel and reports their results in order, so that they are
  * the same for any number of workers.
  *
- * The seeds of a job are split into slices, so that a single scenario also uses all workers. */
+ * The seeds of a job are split into slices, so that a single scenario also uses several workers. Each slice gets a
+ * new process, and so a new program, because no job may depend on what another one has left there. */
 #ifndef SCENARIO_BATCH_H
 #define SCENARIO_BATCH_H
 
-#include "confirmation.h"
+#include "job.h"
 
 /* The result of a job. */
 struct batch_result {
@@ -18,7 +19,6 @@ struct batch_result {
     uint32_t skipped; /* The impossible actions of a regression test in the last seed. */
     struct result_warnings warnings;
     struct judged judged;
-    char unconfirmed[CONFIRMATION_TEXT_SIZE]; /* Empty, or from confirmation_has_failed(). */
 };
 
 struct scenario_batch {

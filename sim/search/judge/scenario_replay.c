@@ -256,9 +256,6 @@ static void on_finished(void *context, size_t job, const struct batch_result *pl
     struct batch_result copy = *played, *result = &copy;
     struct scenario_report report = report_of(s, &s->jobs[job], result);
     const char *assumption = unmet_assumption(o, report.job, result->failure);
-    if (result->unconfirmed[0] != 0)
-        verdict_add(s->verdict, EXIT_NONDETERMINISTIC, "unrepeated", "%s: nondeterminism: %s",
-                    report.path, result->unconfirmed);
     if (assumption == NULL && result->failure != NULL) {
         failure = *played->failure;
         result->failure = &failure;

@@ -1,4 +1,4 @@
-"""One program serves many scenarios, and each failure is confirmed in a new one."""
+"""One program serves many tests of check-node or trials of keep, and each failure is confirmed in a new one."""
 from pathlib import Path
 
 import pytest
@@ -13,41 +13,6 @@ LEAK = "in a process that had run other scenarios, but"
 def count_starts():
     """raftsim starts one more process, only for its hello."""
     return len(Path("pids").read_text().split()) - 1
-
-
-def write_scenarios(count):
-    Path("many").mkdir()
-    for number in range(1, count + 1):
-        Path(f"many/{number}.scn").write_text("cluster 1\nrun 100ms\n")
-
-
-def test_one_process_replays_all_files(sim):
-    write_scenarios(6)
-    assert "6 passed" in sim.run(f"replay many {NODE} -j 1").text
-    assert count_starts() == 1
-
-
-@pytest.mark.parametrize("failure, signature", [(PANIC % "leak", "panic/panicked/leak"), ("exit 7", "panic/panicked/program-exited")])
-def test_a_failure_that_needs_an_earlier_scenario_is_nondeterminism(sim, monkeypatch, failure, signature):
-    write_scenarios(2)
-    monkeypatch.setenv("ON_TIMER", f'[ -z "$used" ] || {failure}; used=yes')
-    text = " ".join(sim.run(f"replay many {NODE} -j 1", 4).text.split())
-    assert f"many/2.scn: nondeterminism: it failed ({signature}) {LEAK} passed in a new one" in text
-    assert "many/1.scn: nondeterminism" not in text
-
-
-def test_a_failure_that_changes_in_a_new_process_is_reported_with_both(sim, monkeypatch):
-    write_scenarios(2)
-    monkeypatch.setenv("ON_TIMER", f'if [ -z "$used" ]; then {PANIC % "own"}; else {PANIC % "leak"}; fi; used=yes')
-    text = " ".join(sim.run(f"replay many {NODE} -j 1", 4).text.split())
-    assert f"it failed (panic/panicked/leak) {LEAK} failed differently" in text and "2 failed" in text
-
-
-def test_a_confirmed_failure_is_an_ordinary_one(sim, monkeypatch):
-    write_scenarios(2)
-    monkeypatch.setenv("ON_TIMER", PANIC % "own")
-    text = sim.run(f"replay many {NODE} -j 1", 1).text
-    assert "2 failed" in text and "nondeterminism" not in text
 
 
 @pytest.mark.parametrize("options, status", [("", 1), ("--known-bugs", 4)])
