@@ -70,6 +70,10 @@ rejects "--out: cannot write file: " run --out file
 prints "directory"
 rejects "--out: cannot write file/x: Not a directory" run --out file/x
 rejects "--out: cannot write /proc/no/such/place: " run --out /proc/no/such/place
+ln -s missing link
+for path in link link/ link/x; do rejects "--out: cannot write link: it is a link whose target does not exist" run --out $path; done
+mkdir missing
+exits 0 run --seed 1 --out link/x
 rejects "No such file" explore nosuch.scn
 rejects "no/such/file: No such file" replay no/such/file
 rejects "file:1:1: not a" replay file
