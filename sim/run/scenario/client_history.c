@@ -24,7 +24,7 @@ void client_history_begin(struct client_history *l, const struct scenario *s) {
         l->follows_recorded = may_mean_recorded(s, &s->statements[i]);
     memset(l->buckets, 0, sizeof l->buckets);
     l->command_count = l->session_count = l->read_count = l->executed_count = 0;
-    l->applied = l->proposals = l->replies = 0;
+    l->applied = l->replies = 0;
     l->change = l->transfer = (struct client_history_request){0};
     l->lost_disks = 0;
     memset(l->recorded, 0, sizeof l->recorded);
@@ -332,9 +332,7 @@ static void note_proposal(struct client_history *l, const struct cluster *c, con
     }
     command->has_error = command->is_lost = false;
     command->is_refused = is_refused;
-    command->index = 0;
     command->proposals++;
-    l->proposals++;
     const struct node_view *v = cluster_view(c, a->node);
     if (is_refused || v->last == v->snapshot.index) return;
     struct node_entry entry = c->impl->entry(cluster_node(c, a->node), v->last);
@@ -370,8 +368,7 @@ static void note_appended(struct client_history *l, const struct cluster *c, nod
     for (uint64_t index = from; index <= v->last && index > v->snapshot.index; index++) {
         struct node_entry entry = c->impl->entry(cluster_node(c, id), index);
         struct client_history_command *command = command_of_number(l, entry.command);
-        if (entry.type != NODE_COMMAND || command == NULL || entry.command != command->command)
-            continue;
+        if (entry.type != NODE_COMMAND || command == NULL) continue;
         command->term = entry.term;
         command->index = index;
         command->is_lost = index <= l->applied;

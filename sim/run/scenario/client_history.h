@@ -28,10 +28,9 @@ struct client_history_command {
     uint64_t command, session, serial; /* As nodes see it in its newest proposal. */
     uint64_t first_counted;            /* The number with which it has last started over, or 0. */
     struct client_history_fate counted, any; /* Of the proposals from that one on, and of all. */
-    /* The rest is about the last proposal. */
-    uint64_t term, index; /* The entry that a leader made of it; index 0: none did. */
-    bool is_refused, is_lost;
-    bool has_error; /* It has got a late refusal, which may be indefinite. */
+    uint64_t term, index;     /* The entry that a leader made of it last; index 0: none did. */
+    bool is_refused, is_lost; /* Since it was proposed last. */
+    bool has_error;           /* That proposal has got a late refusal, which may be indefinite. */
 };
 
 struct client_history_session {
@@ -56,7 +55,7 @@ struct client_history_read {
 
 struct client_history {
     uint32_t command_count, session_count, read_count, executed_count;
-    uint64_t proposals, replies; /* Of all named commands. */
+    uint64_t replies; /* To all named commands. */
     /* Recorded commands are followed like named ones, because a condition may be about them. */
     bool follows_recorded;
     struct client_history_command commands[CLIENT_HISTORY_COMMANDS_MAX];

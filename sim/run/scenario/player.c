@@ -46,6 +46,7 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->symptom = (struct symptom_watch){0};
     p->list.line = (struct list_line){0};
     p->waits.has_begun = false;
+    p->waits.line_count = 0;
     p->after_step = NULL;
     memset(p->kv_buckets, 0, sizeof p->kv_buckets);
     client_history_begin(&p->history, scenario);

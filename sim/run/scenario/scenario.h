@@ -205,7 +205,7 @@ static inline enum form_effect statement_effect(const struct statement *s) {
 bool statement_is_undone(const struct statement *s, const struct statement *end);
 /* A proposal of a command that has already succeeded starts over, so that the earlier success meets no further condition.
  * This is true if the condition is about the earlier proposals too, so that `not` overlooks none of them. A refusal or a loss
- * is always that of the last proposal. */
+ * counts only since the last proposal. */
 static inline bool statement_denies_all_proposals(const struct statement *s) {
     return s->is_negated && s->form != FORM_REFUSED && s->form != FORM_LOST;
 }

@@ -194,8 +194,7 @@ static void require(struct player *p, const struct statement *s) {
     if (truth == TRUTH_TRUE) {
         list_condition_note_met(p, s);
         if (lasts && p->options->is_lenient) player_run(p, after(p, s->hold_us));
-        if (!p->options->is_lenient && empty_wait_problem(p) != NULL)
-            fail(p, PLAY_UNMET, empty_wait_problem(p));
+        if (empty_wait_problem(p) != NULL) fail(p, PLAY_UNMET, empty_wait_problem(p));
         return;
     }
     if (truth == TRUTH_NO_SUBJECT && s->is_negated) {

@@ -23,7 +23,6 @@ struct list_memory {
         enum form form;
         bool is_negated;
         text_id name;
-        uint32_t item_count;
     } line;
     /* By node, or at 0 for a line without one. */
     struct list_result {

@@ -13,7 +13,7 @@ static uint64_t bit_of(size_t line) { return (uint64_t)1 << line % WORD_BITS; }
 static bool only_waits(const struct statement *s) {
     const bool waits =
         s->clause == CLAUSE_UNTIL || (s->clause == CLAUSE_EXPECT && s->clause_us != 0);
-    return waits && s->hold_us == 0 && s->form != FORM_NO_GROWTH;
+    return waits && s->hold_us == 0;
 }
 
 /* A cluster returns to these states, and only its seed and its implementation decide whether it has left them. */

@@ -203,17 +203,17 @@ static uint64_t mark_node(const struct cluster *c, node_id id, uint64_t mark) {
     return hash_words(mark, words, sizeof words / sizeof words[0]);
 }
 
-/* What a client of a store has seen stays true, apart from the copies of a node that crashes. */
+/* Only a statement proposes commands. What a client of a store has seen stays true, apart from the copies of a node that crashes. */
 static uint64_t mark_of(const struct player *p, const struct statement *s, enum truth truth) {
     const struct cluster *c = p->simulator->cluster;
-    uint64_t words[] = {p->next, p->history.proposals + p->kv_name_count, 0, 0};
+    uint64_t words[] = {p->next, 0, 0};
     node_set nodes = s->node != 0 ? node_bit(s->node) : cluster_ids(c);
     if (kv_commands_translates(c, s)) {
-        words[2] = c->kv->crashed_at[s->node];
-        words[3] = truth == TRUTH_TRUE && !s->is_negated ? 0 : c->kv_history.ticks;
+        words[1] = c->kv->crashed_at[s->node];
+        words[2] = truth == TRUTH_TRUE && !s->is_negated ? 0 : c->kv_history.ticks;
         nodes = 0;
     } else if (s->node == 0) {
-        words[2] = p->history.replies;
+        words[1] = p->history.replies;
     }
     uint64_t mark = hash_words(0, words, sizeof words / sizeof words[0]);
     FOR_EACH_NODE (id, nodes) mark = mark_node(c, id, mark);
@@ -223,9 +223,8 @@ static uint64_t mark_of(const struct player *p, const struct statement *s, enum 
 /* The first command is a text of its own line, so it identifies the list. `all` has none. */
 static const struct list_result *update_result(struct player *p, const struct statement *s) {
     const struct list_line *last = &p->list.line;
-    if (last->form != s->form || last->is_negated != s->is_negated || last->name != s->name ||
-        last->item_count != s->item_count)
-        p->list = (struct list_memory){.line = {s->form, s->is_negated, s->name, s->item_count}};
+    if (last->form != s->form || last->is_negated != s->is_negated || last->name != s->name)
+        p->list = (struct list_memory){.line = {s->form, s->is_negated, s->name}};
     struct list_result *r = &p->list.nodes[s->node];
     if (r->mark == mark_of(p, s, r->truth)) return r;
     r->truth = search(p, s, &r->unmet, NULL);

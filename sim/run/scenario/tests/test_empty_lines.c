@@ -168,6 +168,10 @@ Test(empty_lines, a_wait_is_legal_once_its_condition_was_false) {
         {"faults loss 1%\n" LED "run until not role n3 leader", NEVER},
         {"expect role n2 follower within 1s", NEVER},
         {"start n1 term 1 log 1/1\nexpect log n1 1/1 within 1s", NEVER},
+        {"faults swarm\ntimeout n1\nrun until alive all", NULL},
+        {LED "let b = follower\nexpect term b <= 5 within 1s", NEVER},
+        {"isolate n3\nlet b = n3\nexpect commit b 0 within 1s", NEVER},
+        {"isolate n3\nlet b = n3\nexpect term b 0 within 1s", NEVER},
     };
     CHECK_ALL_OF(examples);
 }
@@ -217,6 +221,13 @@ Test(empty_lines, not_needs_the_node_and_the_request) {
     CHECK_ALL_OF(examples);
 }
 
+Test(empty_lines, the_end_of_the_run_outweighs_a_missing_subject) {
+    enum form last;
+    const struct play_options options = {.seed = 1, .events_max = 10};
+    cr_expect_eq(play("crash n1\nexpect not term n1 > 0 for 9s", &options, &last).outcome,
+                 PLAY_UNDECIDED);
+}
+
 /* ---- commands ---- */
 
 #define TWICE LED WRITE "isolate n1\npropose n1 \"x=1\"\nrun 100ms\n"
@@ -262,6 +273,12 @@ Test(empty_lines, an_earlier_success_meets_no_line_but_fails_one_with_not) {
          "expect committed \"x=1\"\nexpect applied n1 has \"x=1\"\nrun until acknowledged \"x=1\"",
          NULL},
         {RETRIED "expect acknowledged \"x=1\"", LAST},
+        {LED WRITE "isolate n2\n" WRITE "expect not applied n2 has all", EACH},
+        /* The second proposal succeeds only after the third has started over. */
+        {"set batch-max 1\nmode manual\nelect n1\nsettle\npropose n1 \"x=1\" \"x=1\"\nrun until "
+         "acknowledged all\n"
+         "expect applied n1 \"x=1\"\npropose n2 \"x=1\"\nsettle\nexpect committed all",
+         "proposed 3 times"},
     };
     CHECK_ALL_OF(examples);
 }
@@ -278,8 +295,27 @@ Test(empty_lines, all_omits_no_command) {
         {"mode manual\nstart n1 term 1 log 1/1=c0.1\nexpect log n1 has c0.1\nexpect not log n2 has "
          "c0.1",
          NULL},
+        {"mode manual\nstart n1 term 1 log 1/1=c0.1025\nstart n2 term 2 log 2/1=c0.1\nexpect not "
+         "log n2 has c0.1025",
+         NULL},
     };
     CHECK_ALL_OF(examples);
+}
+
+/* An interactive page takes single lines, which no parser compares with the others. */
+Test(empty_lines, all_without_a_command_does_not_hold) {
+    static struct player player;
+    struct simulator simulator;
+    struct scenario s;
+    struct scenario_error error;
+    struct play_result result;
+    scenario_begin(&s);
+    cr_assert(scenario_parse_line(&s, "expect committed all", &error));
+    cr_assert(simulator_new(&simulator, &node_raft, CHECK_ALL));
+    scenario_play(&player, &simulator, &s, &(struct play_options){.seed = 1}, &result);
+    cr_expect_str_eq(result.text, "no command was proposed");
+    simulator_free(&simulator);
+    scenario_free(&s);
 }
 
 /* Each of these changes only one thing on which a kept result depends. */
@@ -296,10 +332,17 @@ Test(empty_lines, a_list_is_evaluated_again_after_each_change) {
         {LED "propose n1 \"x=1\"\nexpect not applied n2 has all for 1s", "n2 has executed"},
         {LED "loss rest -> n1 100%\npropose n1 \"x=1\"\nexpect not log n2 has all for 1s",
          "it is entry"},
-        /* The search resumes at "x=2", and must still return to "x=1". */
-        {"set compact-after 2\n" LED WRITE
-         "propose n1 \"x=2\"..\"x=4\"\nexpect log n2 has all within 1s",
-         "n2 holds"},
+        /* The last line is evaluated after each step, too. */
+        {LED "propose n2 \"y=1\"\npropose n1 \"x=1\"\nexpect not committed \"x=1\" for 1s\nrun "
+             "until not committed \"y=1\"",
+         "after 0."},
+        {LED "propose n1 \"x=1\"\nrun until committed all\nrun until not committed all",
+         ", committed"},
+        /* The search resumes at "b", and must still return to "a", which has replaced it. */
+        {"mode manual\nelect n1\nsettle\nisolate n1\npropose n1 \"b\"\nelect n2\npropose n2 "
+         "\"a\"\nsettle\nheal\n"
+         "tick n2 until not log n1 has \"a\" \"b\"",
+         "it is entry"},
         {LED "propose n1 \"x=1\"..\"x=3\"\nexpect applied all has \"x=3\" \"x=1\" within 1s for 1s",
          NULL},
     };
