@@ -38,7 +38,7 @@ def sim(request, tmp_path, monkeypatch):
 @pytest.fixture(scope="session")
 def other_landlock(tmp_path_factory):
     library = tmp_path_factory.mktemp("landlock") / "other_landlock.so"
-    subprocess.run(["cc", "-shared", "-fPIC", ROOT / "tests/support/other_landlock.c", "-o", library], check=True)
+    subprocess.run(["cc", "-shared", "-fPIC", ROOT / "tests/data/other_landlock.c", "-o", library], check=True)
     return library
 
 

@@ -218,7 +218,7 @@ quick_go_builds() { export GOFLAGS="${GOFLAGS:-} -trimpath -ldflags=-w"; }
 
 # let_nodes_write - nodes may change real files, in which some test nodes keep notes across processes.
 let_nodes_write() {
-    cc -shared -fPIC "$root/tests/support/other_landlock.c" -o "$_scratch/other_landlock.so" || fail "other_landlock.so does not build"
+    cc -shared -fPIC "$data/other_landlock.c" -o "$_scratch/other_landlock.so" || fail "other_landlock.so does not build"
     export LD_PRELOAD="$_scratch/other_landlock.so"
 }
 

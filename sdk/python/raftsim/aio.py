@@ -13,7 +13,6 @@ An exception of a callback is a finding. That of a task or a job is one if nothi
 otherwise after ten election timeouts. One of Node.tolerated_errors is only a line in the trace; if it ends a handler, no reply is sent.
 """
 import asyncio
-import sys
 from abc import ABC, abstractmethod
 from collections import deque
 from typing import IO, Any, Callable, ClassVar, Coroutine
