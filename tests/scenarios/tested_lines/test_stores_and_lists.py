@@ -82,6 +82,11 @@ def test_a_commit_and_its_application_are_seen_apart(sim: Simulator, monkeypatch
     assert "but after 0." in sim.run("replay test.scn --node ./variant.so", 1).text
 
 
+def test_a_node_may_lead_from_its_start(sim: Simulator) -> None:
+    (sim.work / "test.scn").write_text("cluster 1\nrun until leader\n")
+    assert ": 0 steps" in sim.run("replay test.scn --node ./leads_at_once.so").text
+
+
 def cpu_seconds(sim: Simulator, lines: str, node: str) -> float:
     (sim.work / "timed.scn").write_text(lines)
     before = resource.getrusage(resource.RUSAGE_CHILDREN)

@@ -670,10 +670,12 @@ void condition_poll(struct player *p, const struct statement *written) {
 
 static bool states_absence(const struct scenario *scenario, const struct statement *s) {
     switch (s->form) {
+    case FORM_LEADER_NONE:
     case FORM_VOTE_NONE:
     case FORM_LOG_EMPTY:
     case FORM_APPLIED_NONE:
-    case FORM_READ_PENDING: return true;
+    case FORM_READ_PENDING:
+    case FORM_NO_VIOLATION: return true;
     case FORM_KV_RESULT: return s->word == 1 + KV_PENDING;
     case FORM_TERM_LEAST:
     case FORM_TERM:

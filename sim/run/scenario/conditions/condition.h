@@ -14,7 +14,7 @@ static inline bool condition_holds(struct player *p, const struct statement *wri
 /* Sends the local gets that the condition needs on a store, if it needs any. */
 void condition_poll(struct player *p, const struct statement *written);
 
-/* True if the line says that something has not happened to its node or request, as `not committed` and `commit n1 < 5` do. */
+/* True if the line says that something has not happened or is absent, as `not committed`, `no leader` and `commit n1 < 5` do. */
 bool condition_denies(const struct scenario *scenario, const struct statement *s);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/common/node_set.h"
 #include "condition.h"
 
 enum { WORD_BITS = 64 };
@@ -16,17 +17,17 @@ static bool only_waits(const struct statement *s) {
     return waits && s->hold_us == 0;
 }
 
-/* A cluster returns to these states, and only its seed and its implementation decide whether it has left them. */
-static bool is_resting_state(const struct empty_waits *w, const struct statement *s) {
-    if (s->form == (s->is_negated ? FORM_DOWN : FORM_ALIVE)) return w->has_random_faults;
-    return !s->is_negated && (s->form == FORM_ROLE || s->form == FORM_CONVERGED ||
-                              s->form == FORM_WRITES || s->source != 0);
+/* Any other line describes a state that a cluster reaches or returns to. Its seed and its implementation decide whether it is
+ * there already, and a scenario must be able to wait for it in either case. */
+static bool needs_change(const struct player *p, const struct statement *s) {
+    if (s->form == (s->is_negated ? FORM_DOWN : FORM_ALIVE)) return !p->waits.has_random_faults;
+    return condition_denies(p->scenario, s) || s->form == FORM_CONFIG || s->form == FORM_LEARNERS;
 }
 
 /* A request may be answered in the step that makes it, so its absence counts as the time before the answer. For a denial,
  * it does not: the line is about the time since its node or request exists. */
 static bool has_something_to_wait_for(struct player *p, const struct statement *s) {
-    if (p->waits.has_stepped && is_resting_state(&p->waits, s)) return true;
+    if (p->waits.has_stepped && !needs_change(p, s)) return true;
     const enum truth truth = condition_evaluate(p, s, NULL);
     return truth == TRUTH_FALSE || (truth == TRUTH_NO_SUBJECT && !condition_denies(p->scenario, s));
 }
@@ -48,12 +49,19 @@ static void after_step(struct player *p) {
     evaluate_lines(p);
 }
 
+/* A node may begin an election as it starts, and a single voter then wins it. */
+static bool has_election_begun(const struct cluster *c) {
+    FOR_EACH_NODE (id, cluster_ids(c))
+        if (cluster_view(c, id)->role != NODE_FOLLOWER) return true;
+    return false;
+}
+
 /* Only a recorded run, which has no such lines, can be longer than a file. */
 static void begin(struct player *p) {
     const struct scenario *s = p->scenario;
     struct empty_waits *w = &p->waits;
     w->has_begun = true;
-    w->has_stepped = false;
+    w->has_stepped = has_election_begun(p->simulator->cluster);
     w->has_random_faults =
         scenario_find(s, FORM_FAULTS) != NULL || scenario_find(s, FORM_FAULTS_SWARM) != NULL;
     w->line_count = s->statement_count <= SCENARIO_LINES_MAX ? s->statement_count : 0;

@@ -2,7 +2,7 @@
  *
  * `expect not committed "x=1" within 3s` reads like a ban for three seconds, but a wait ends as soon as its condition holds.
  * It tests something only if the condition was false before. So each line that waits is evaluated after every step from the
- * start of the run, until that has happened. For most lines, the first evaluation shows it. */
+ * start of the run, until that has happened. Most lines need only the first evaluation. */
 #ifndef EMPTY_WAIT_H
 #define EMPTY_WAIT_H
 

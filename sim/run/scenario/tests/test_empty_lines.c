@@ -120,6 +120,7 @@ Test(empty_lines, no_condition_waits_for_what_was_always_true) {
         }
     }
     is_there[check("expect no leader within 3s", NEVER)] = true;
+    is_there[check("isolate all\nrun 1s\nexpect no leader within 3s", NEVER)] = true;
     is_there[check("run 10ms\nexpect not leader any within 3s", NEVER)] = true;
     is_there[check("expect log n1 == n2 within 1s", NEVER)] = true;
     is_there[check("expect not converged within 1s", NEVER)] = true;
