@@ -10,9 +10,11 @@
 #include "cluster/engine/engine.h"
 #include "cluster/world/command.h"
 #include "node/catalog/node_hosted.h"
+#include "node/host/calls.h"
 
 struct received received;
 bool has_forgetful_start, has_panicking_probe, has_long_probe, has_resuming_start;
+bool has_temporary_state;
 struct cluster *cluster;
 
 struct object {
@@ -98,6 +100,8 @@ static void *start(struct host *h, const struct host_config *config) {
     if (config->is_probe) o->state.status.is_deferred = false;
     if (config->is_probe && has_long_probe) o->state.status.last = NODE_LOG_MAX + 1;
     if (config->is_probe && has_panicking_probe) h->panic(h, "Corrupt", "bad record");
+    if (config->is_probe && has_temporary_state)
+        calls_breach(calls_of(h), "wal", 0, MESSAGE_HOST_TEMPORARY_STATE);
     if (!config->is_probe) objects[config->id] = o;
     return o;
 }
@@ -226,6 +230,8 @@ const char *outcome(void) {
     cr_assert_not(has_lost_track(), "%s", checks_lost_track(checks));
     return signature;
 }
+
+const struct violation *found_violation(void) { return checks_violation(checks); }
 
 bool has_lost_track(void) {
     return checks_violation(checks) == NULL && checks_undecided(checks) == NULL &&

@@ -71,7 +71,8 @@ extern struct received {
     struct host_schedule schedule;
 } received;
 extern bool has_forgetful_start, has_panicking_probe, has_long_probe;
-extern bool has_resuming_start; /* It keeps the saved role and commit index, and makes calls. */
+extern bool has_temporary_state; /* A probe reads a changing file in TMPDIR. */
+extern bool has_resuming_start;  /* It keeps the saved role and commit index, and makes calls. */
 extern struct cluster *cluster;
 
 /* The declarations of the next cluster. Its functions are set already. */
@@ -100,6 +101,7 @@ void store(node_id id);
 struct checks *scripted_checks(void);
 /* The signature of the violation, or "". The run must not be undecided without one. */
 const char *outcome(void);
+const struct violation *found_violation(void);
 /* True if the run is undecided, without a violation. */
 bool is_undecided(void);
 /* True if the run continues without a finding, but only with the rules of level 0. */

@@ -3,6 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "base/common/limit.h"
 #include "cluster/world/command.h"
 #include "scripted_raft.h"
 
@@ -203,6 +204,33 @@ Test(role, a_node_can_start_from_its_durable_files) {
     has_panicking_probe = true;
     elect(2);
     EXPECT("panic/after-power-loss/Corrupt");
+}
+
+Test(role, a_probe_that_reads_state_from_tmpdir_has_not_panicked) {
+    begin_at(1);
+    has_temporary_state = true;
+    elect(2);
+    EXPECT("contract/host-state-in-tmpdir");
+}
+
+Test(role, a_refused_call_is_evidence_and_no_part_of_the_message) {
+    begin_at(1);
+    limit_note(limit_of_text("open: permission denied"));
+    has_panicking_probe = true;
+    elect(2);
+    const struct violation *v = found_violation();
+    cr_assert_null(strstr(v->text, "Permission denied"));
+    cr_assert_not_null(strstr(v->evidence[0].text, "Permission denied"));
+}
+
+Test(role, a_limit_of_the_files_displaces_a_refused_call) {
+    begin_at(1);
+    limit_note(limit_of_text("open: permission denied"));
+    limit_note("256 open files");
+    limit_note(limit_of_text("Network is unreachable"));
+    has_panicking_probe = true;
+    elect(2);
+    cr_assert_not_null(strstr(found_violation()->text, "limit of 256 open files"));
 }
 
 Test(role, a_durable_log_that_is_too_long_is_no_violation) {
