@@ -17,7 +17,7 @@ static enum picture_sign sign_of(const struct cluster *c, node_id id) {
     return SIGN_DOWN;
 }
 
-static void note_line(struct picture *p, const struct report_event *e) {
+static void note_picture_line(struct picture *p, const struct report_event *e) {
     if (p->line_count == PICTURE_LINES_MAX) return;
     p->lines[p->line_count++] = (struct picture_line){
         .message = e->message, .from = p->row_count, .source = e->node, .target = e->peer};
@@ -33,11 +33,12 @@ static void end_line(struct picture *p, const struct report_event *e) {
 
 /* Rows are numbered from 1, and a message leaves in the row that was noted last. A write that
  * becomes durable shows nothing, and takes no row. */
-static void note_event(void *context, const struct cluster *c, const struct report_event *e) {
+static void note_picture_event(void *context, const struct cluster *c,
+                               const struct report_event *e) {
     struct picture *p = context;
     p->node_count = cluster_count(c);
     if (e->kind == REPORT_SEND) {
-        note_line(p, e);
+        note_picture_line(p, e);
         return;
     }
     if (p->row_count == PICTURE_ROWS_MAX || e->performed->action->type == ACTION_SYNC) return;
@@ -49,7 +50,7 @@ static void note_event(void *context, const struct cluster *c, const struct repo
 
 void picture_begin(struct picture *p) {
     *p = (struct picture){0};
-    event_source_begin(&p->source, note_event, p);
+    event_source_begin(&p->source, note_picture_event, p);
 }
 
 /* ---- drawing ---- */

@@ -126,8 +126,8 @@ static struct message_words read_words(const char *words, const struct message_t
     return m;
 }
 
-static void write_message(struct raft_trace *t, const struct cluster *c,
-                          const struct report_event *e, const struct node_view *v) {
+static void write_trace_message(struct raft_trace *t, const struct cluster *c,
+                                const struct report_event *e, const struct node_view *v) {
     const struct message_type *type = find_type(e->words);
     if (type == NULL) return;
     bool is_sent = e->kind == REPORT_SEND;
@@ -258,8 +258,10 @@ static void write_starts(struct raft_trace *t, const struct cluster *c, const st
 void raft_trace_write_event(void *context, const struct cluster *c, const struct report_event *e) {
     struct raft_trace *t = context;
     if (!t->has_begun) write_starts(t, c, e->performed);
-    if (e->kind == REPORT_SEND && !e->is_copy) write_message(t, c, e, cluster_view(c, e->node));
-    if (e->kind == REPORT_RECEIVE) write_message(t, c, e, view_before(c, e->performed, e->node));
+    if (e->kind == REPORT_SEND && !e->is_copy)
+        write_trace_message(t, c, e, cluster_view(c, e->node));
+    if (e->kind == REPORT_RECEIVE)
+        write_trace_message(t, c, e, view_before(c, e->performed, e->node));
     if (e->kind == REPORT_ACTION || e->kind == REPORT_RECEIVE)
         for (uint32_t i = 0; i < e->performed->fact_count; i++)
             write_fact(t, c, e->performed, &e->performed->facts[i]);

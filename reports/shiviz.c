@@ -36,7 +36,7 @@ static void clock_merge(struct vector_clock *clock, const struct vector_clock *o
 }
 
 /* A new event of the host. */
-static void write_event(struct shiviz *s, const struct report_event *e, node_id host) {
+static void write_shiviz_event(struct shiviz *s, const struct report_event *e, node_id host) {
     s->clocks[host].counts[host]++;
     fprintf(s->out, "%s ", host_name(host));
     write_clock(s->out, &s->clocks[host], host);
@@ -49,7 +49,7 @@ void shiviz_write_event(void *context, const struct cluster *c, const struct rep
     (void)c;
     switch (e->kind) {
     case REPORT_ACTION:
-        write_event(s, e, event_host(e));
+        write_shiviz_event(s, e, event_host(e));
         fprintf(s->out, "%s\n", e->words);
         break;
     case REPORT_SEND:
@@ -57,13 +57,13 @@ void shiviz_write_event(void *context, const struct cluster *c, const struct rep
             s->sent[e->slot] = s->sent[e->original];
             return;
         }
-        write_event(s, e, e->node);
+        write_shiviz_event(s, e, e->node);
         fprintf(s->out, "send %s to n%u\n", e->words, e->peer);
         s->sent[e->slot] = s->clocks[e->node];
         break;
     case REPORT_RECEIVE:
         clock_merge(&s->clocks[e->node], &s->sent[e->slot]);
-        write_event(s, e, e->node);
+        write_shiviz_event(s, e, e->node);
         fprintf(s->out, "receive %s from n%u\n", e->words, e->peer);
         break;
     case REPORT_LOSE: return; /* No node learns of it. */

@@ -20,7 +20,7 @@ static const char help_end[] =
     "  5    internal or I/O error\n"
     "  130  interrupted\n";
 
-static void print_row(FILE *out, int name_width, const char *name, const char *text) {
+static void print_help_row(FILE *out, int name_width, const char *name, const char *text) {
     char line[OUTPUT_TEXT_MAX];
     snprintf(line, sizeof line, "  %-*s %s", name_width, name, text);
     line_wrap_print(out, line, (size_t)name_width + 3, line_wrap_width(out));
@@ -54,7 +54,7 @@ static void print_commands(FILE *out) {
     const struct command_row *c = command_table;
     for (; c < command_find("bench"); c++) {
         if (c->heading != NULL) fprintf(out, "\n%s:\n", c->heading);
-        print_row(out, 14, c->name, c->summary);
+        print_help_row(out, 14, c->name, c->summary);
     }
     fprintf(out, "\n%s:", c->heading);
     for (; c < command_table + command_count; c++)
@@ -63,7 +63,7 @@ static void print_commands(FILE *out) {
     fputs(help_end, out);
 }
 
-static void print_heading(FILE *out, const char *heading) { fprintf(out, "\n%s:\n", heading); }
+static void print_help_heading(FILE *out, const char *heading) { fprintf(out, "\n%s:\n", heading); }
 
 static void print_option(FILE *out, const struct option_row *row) {
     char left[64];
@@ -72,7 +72,7 @@ static void print_option(FILE *out, const struct option_row *row) {
     text_add(&t, "--%s", row->name);
     if (row->argument != NULL) text_add(&t, " %s", row->argument);
     assert(!t.is_cut);
-    print_row(out, 20, left, row->help);
+    print_help_row(out, 20, left, row->help);
 }
 
 void help_print(FILE *out, const struct command_row *command) {
@@ -81,7 +81,7 @@ void help_print(FILE *out, const struct command_row *command) {
         return;
     }
     print_usage(out, command);
-    option_list(out, command->name, print_heading, print_option);
+    option_list(out, command->name, print_help_heading, print_option);
     if (command->examples[0] != 0) fprintf(out, "\nExamples:\n%s", command->examples);
 }
 
@@ -94,7 +94,7 @@ void help_print_brief(FILE *out, const struct command_row *command) {
         return;
     }
     print_usage(out, command);
-    print_heading(out, "Common options");
+    print_help_heading(out, "Common options");
     for (size_t i = 0; i < sizeof common / sizeof common[0]; i++)
         print_option(out, option_named("run", common[i]));
     fprintf(out, "\nExample:\n%.*s\n\nSee 'raftsim run --help' for all options.\n",

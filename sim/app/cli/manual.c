@@ -30,9 +30,11 @@ static void print_paragraphs(FILE *out, const char *text) {
     }
 }
 
-static void print_heading(FILE *out, const char *heading) { fprintf(out, ".PP\n%s:\n", heading); }
+static void print_manual_heading(FILE *out, const char *heading) {
+    fprintf(out, ".PP\n%s:\n", heading);
+}
 
-static void print_option(FILE *out, const struct option_row *row) {
+static void print_manual_option(FILE *out, const struct option_row *row) {
     fputs(".TP\n\\fB", out);
     if (row->letter != 0) fprintf(out, "\\-%c\\fR, \\fB", row->letter);
     fputs("\\-\\-", out);
@@ -55,7 +57,7 @@ static void print_command(FILE *out, const struct command_row *command) {
     print_words(out, command->arguments);
     fputc('\n', out);
     print_paragraphs(out, command->about);
-    option_list(out, command->name, print_heading, print_option);
+    option_list(out, command->name, print_manual_heading, print_manual_option);
     if (command->examples[0] == 0) return;
     fputs(".PP\nExamples:\n.PP\n.nf\n", out);
     print_words(out, command->examples);

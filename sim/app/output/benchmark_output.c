@@ -10,7 +10,7 @@ enum { NAME_WIDTH = 32, FIGURE_WIDTH = 10 };
 
 /* ---- tables ---- */
 
-static void print_heading(FILE *out) {
+static void print_benchmark_heading(FILE *out) {
     fprintf(out, "%-*s  runs", NAME_WIDTH, "recovery benchmark");
     for (int i = 0; i < FIGURE_COUNT; i++)
         fprintf(out, " %*s", FIGURE_WIDTH, i == FIGURE_TIME ? "time (ms)" : figure_words[i].name);
@@ -18,8 +18,8 @@ static void print_heading(FILE *out) {
 }
 
 /* `worse` names the figure that has become worse, or is NULL. */
-static void print_row(FILE *out, const char *name, const struct benchmark_figures *f,
-                      const char *worse) {
+static void print_benchmark_row(FILE *out, const char *name, const struct benchmark_figures *f,
+                                const char *worse) {
     fprintf(out, "  %-*s%4" PRIu64, NAME_WIDTH, name, f->runs);
     for (enum figure i = 0; i < FIGURE_COUNT; i++)
         fprintf(out, " %*s", FIGURE_WIDTH, benchmark_mean(f, i).text);
@@ -34,10 +34,10 @@ static void print_skipped(FILE *out, const char *name, const char *needs) {
 }
 
 void benchmarks_print(FILE *out, const struct benchmark benchmarks[BENCHMARK_COUNT]) {
-    print_heading(out);
+    print_benchmark_heading(out);
     for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
         const struct benchmark_figures figures = benchmark_figures(&benchmarks[i]);
-        if (figures.runs > 0) print_row(out, benchmark_name(i).text, &figures, NULL);
+        if (figures.runs > 0) print_benchmark_row(out, benchmark_name(i).text, &figures, NULL);
         else if (benchmarks[i].seeds > 0)
             print_skipped(out, benchmark_name(i).text, benchmarks[i].needs);
     }
@@ -48,14 +48,14 @@ void benchmark_pairs_print(FILE *out, const struct benchmark_pairs *pairs) {
         const struct benchmark_pair *p = &pairs->items[i];
         if (i == 0) {
             fputc('\n', out);
-            print_heading(out);
+            print_benchmark_heading(out);
         }
         if (p->needs != NULL) {
             print_skipped(out, p->name.text, p->needs);
         } else {
-            print_row(out, p->name.text, &p->node,
-                      p->is_worse ? figure_words[p->figure].name : NULL);
-            print_row(out, "  base", &p->base, NULL);
+            print_benchmark_row(out, p->name.text, &p->node,
+                                p->is_worse ? figure_words[p->figure].name : NULL);
+            print_benchmark_row(out, "  base", &p->base, NULL);
         }
     }
 }

@@ -33,7 +33,7 @@ static const char *number_text(double value, char out[NUMBER_SIZE]) {
     return out;
 }
 
-static void print_range(const struct detect_range *range) {
+static void print_detection_range(const struct detect_range *range) {
     char median[NUMBER_SIZE], p90[NUMBER_SIZE];
     printf(" %6s | %6s |", number_text(range->median, median), number_text(range->p90, p90));
 }
@@ -50,15 +50,16 @@ static void print_checks(const struct detect_summary *s) {
     printf(" |\n");
 }
 
-static void print_row(const struct detection *d, uint32_t row, enum detect_oracle oracle) {
+static void print_detection_row(const struct detection *d, uint32_t row,
+                                enum detect_oracle oracle) {
     struct detect_summary s;
     char statements[NUMBER_SIZE];
     detect_summarize(d, row, oracle, &s);
     if (s.trials == 0) return;
     printf("| %-11s | %-7s | %4u of %-4u |", d->rows[row].campaign.impl->name,
            method_name(d->rows[row].method), s.detected, s.trials);
-    print_range(&s.steps);
-    print_range(&s.seconds);
+    print_detection_range(&s.steps);
+    print_detection_range(&s.seconds);
     if (d->shrunk_trials > 0 && oracle == ORACLE_ANY)
         printf(" %6s |", number_text(s.statements, statements));
     print_checks(&s);
@@ -72,7 +73,7 @@ static void print_rows(const struct detection *d, enum detect_oracle oracle) {
     printf(
         "|-------------|---------|--------------|-------:|-------:|-------:|-------:|%s--------|\n",
         has_statements ? "-------:|" : "");
-    for (uint32_t row = 0; row < d->row_count; row++) print_row(d, row, oracle);
+    for (uint32_t row = 0; row < d->row_count; row++) print_detection_row(d, row, oracle);
 }
 
 /* Counts the bugs that were found in every trial, and those whose median is short. */
@@ -95,7 +96,7 @@ static void print_method(const struct detection *d, uint32_t method, bool is_hos
            interface_name(is_hosted));
 }
 
-static void print_text(const struct detection *d) {
+static void print_detection_text(const struct detection *d) {
     printf("All checks:\n\n");
     print_rows(d, ORACLE_ANY);
     if (d->has_client) {
@@ -136,7 +137,8 @@ static void put_trials(struct json_writer *w, const struct detection *d, uint32_
     json_close(w);
 }
 
-static void print_json(const struct detection *d, uint32_t row, enum detect_oracle oracle) {
+static void print_detection_json(const struct detection *d, uint32_t row,
+                                 enum detect_oracle oracle) {
     struct detect_summary s;
     detect_summarize(d, row, oracle, &s);
     if (s.trials == 0) return;
@@ -158,9 +160,9 @@ static void print_json(const struct detection *d, uint32_t row, enum detect_orac
 }
 
 void detect_table_print(const struct detection *d, enum output_format format) {
-    if (format == OUTPUT_TEXT) print_text(d);
+    if (format == OUTPUT_TEXT) print_detection_text(d);
     else
         for (uint32_t row = 0; row < d->row_count; row++)
             for (int oracle = 0; oracle <= (int)d->has_client; oracle++)
-                print_json(d, row, (enum detect_oracle)oracle);
+                print_detection_json(d, row, (enum detect_oracle)oracle);
 }

@@ -415,7 +415,7 @@ static const struct field detection_rows[] = {
     {0},
 };
 
-static const struct section {
+static const struct field_section {
     const char *heading;
     const struct field *rows;
 } sections[] = {

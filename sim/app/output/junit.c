@@ -17,7 +17,7 @@ void junit_begin(struct junit *j, const char *suite) {
 }
 
 /* Bytes that XML does not allow become U+FFFD. */
-static void write_escaped(FILE *out, const char *text) {
+static void write_xml_text(FILE *out, const char *text) {
     for (size_t length; *text != 0; text += length > 0 ? length : 1) {
         const unsigned char *at = (const unsigned char *)text;
         length = text_utf8_length(text);
@@ -34,7 +34,7 @@ static void write_escaped(FILE *out, const char *text) {
 
 static void begin_case(struct junit *j, const char *type, const char *name, double seconds) {
     fprintf(j->cases, "  <testcase classname=\"raftsim.%s\" name=\"", type);
-    write_escaped(j->cases, name);
+    write_xml_text(j->cases, name);
     fprintf(j->cases, "\" time=\"%.3f\">", seconds);
     j->tests++;
     j->seconds += seconds;
@@ -64,7 +64,7 @@ static void add_lines(struct text *t, const char *heading, const char *lines) {
 static void write_line(FILE *out, const char *label, const char *text) {
     if (text == NULL) return;
     fprintf(out, "\n%s", label);
-    write_escaped(out, text);
+    write_xml_text(out, text);
 }
 
 static void write_scenario(FILE *out, const char *scenario) {
@@ -75,17 +75,17 @@ static void write_scenario(FILE *out, const char *scenario) {
 }
 
 /* Some readers show only the text of the element, so it contains the message. */
-static void add_failure(struct junit *j, const struct case_failure *f) {
+static void add_case_failure(struct junit *j, const struct case_failure *f) {
     const char *element = f->is_error ? "error" : "failure";
     fprintf(j->cases, "\n   <%s type=\"", element);
-    write_escaped(j->cases, f->type);
+    write_xml_text(j->cases, f->type);
     fputs("\" message=\"", j->cases);
     if (f->unproved != NULL) fprintf(j->cases, "%s: ", violation_verdict(f->unproved));
-    write_escaped(j->cases, f->message);
+    write_xml_text(j->cases, f->message);
     fputs("\">", j->cases);
-    if (f->place != NULL) write_escaped(j->cases, f->place);
+    if (f->place != NULL) write_xml_text(j->cases, f->place);
     if (f->place != NULL) fputc('\n', j->cases);
-    write_escaped(j->cases, f->shrunk_message != NULL ? f->shrunk_message : f->message);
+    write_xml_text(j->cases, f->shrunk_message != NULL ? f->shrunk_message : f->message);
     char details[3 * OUTPUT_COMMAND_MAX];
     struct text t = text_begin(details, sizeof details);
     if (f->violation != NULL) finding_add_evidence(&t, f->violation);
@@ -96,7 +96,7 @@ static void add_failure(struct junit *j, const struct case_failure *f) {
     if (f->nondeterminism != NULL) nondeterminism_add_lines(&t, f->nondeterminism, "\n");
     if (f->unmet != NULL && f->unmet[0] != 0)
         text_add(&t, "\nnot the known finding: %.*s", (int)strlen(f->unmet) - 1, f->unmet);
-    write_escaped(j->cases, details);
+    write_xml_text(j->cases, details);
     if (f->violation != NULL) write_line(j->cases, CAUSE_LABEL, advice_cause(f->violation));
     write_scenario(j->cases, f->scenario);
     if (f->shrunk_message != NULL)
@@ -121,17 +121,17 @@ static void add_scenario_failure(struct junit *j, const struct scenario_report *
     scenario_explain(report, &t);
     t = text_begin(place, sizeof place);
     scenario_place(report, &t);
-    add_failure(j, &(struct case_failure){.is_error = is_error(r),
-                                          .type = is_of_check
-                                                      ? check_table[r->play.violation.check].name
+    add_case_failure(
+        j, &(struct case_failure){.is_error = is_error(r),
+                                  .type = is_of_check ? check_table[r->play.violation.check].name
                                                       : scenario_outcome(r),
-                                          .message = message,
-                                          .place = place,
-                                          .again = report->again,
-                                          .backtrace = r->description.backtrace,
-                                          .log_lines = report->log_lines,
-                                          .nondeterminism = report->nondeterminism,
-                                          .violation = is_of_check ? &r->play.violation : NULL});
+                                  .message = message,
+                                  .place = place,
+                                  .again = report->again,
+                                  .backtrace = r->description.backtrace,
+                                  .log_lines = report->log_lines,
+                                  .nondeterminism = report->nondeterminism,
+                                  .violation = is_of_check ? &r->play.violation : NULL});
 }
 
 void junit_add_scenario(struct junit *j, const struct scenario_report *report) {
@@ -142,15 +142,15 @@ void junit_add_scenario(struct junit *j, const struct scenario_report *report) {
 
 void junit_add_unreadable(struct junit *j, const char *path, const char *errors) {
     begin_case(j, "scenario", path, 0);
-    add_failure(j,
-                &(struct case_failure){.is_error = true, .type = "unreadable", .message = errors});
+    add_case_failure(
+        j, &(struct case_failure){.is_error = true, .type = "unreadable", .message = errors});
     end_case(j);
 }
 
 void junit_add_skipped(struct junit *j, const char *path, const char *missing) {
     begin_case(j, "scenario", path, 0);
     fputs("<skipped message=\"needs ", j->cases);
-    write_escaped(j->cases, missing);
+    write_xml_text(j->cases, missing);
     fputs("\"/>", j->cases);
     j->skipped++;
     end_case(j);
@@ -177,20 +177,20 @@ static void add_finding(struct junit *j, const struct finding *f) {
     char place[80];
     snprintf(place, sizeof place, "step %" PRIu64 ", %u nodes", f->outcome.result.steps,
              f->outcome.nodes);
-    add_failure(j,
-                &(struct case_failure){.is_error = !is_of_check(&f->outcome),
-                                       .type = outcome_name(&f->outcome),
-                                       .message = text.message,
-                                       .unproved = unproved_of(&f->outcome),
-                                       .place = shrunk != NULL ? NULL : place,
-                                       .shrunk_message = shrunk != NULL ? shrunk->sentence : NULL,
-                                       .scenario = f->shrunk.text,
-                                       .again = f->again,
-                                       .violation = finding_violation(f),
-                                       .backtrace = description->backtrace,
-                                       .log_lines = description->log_lines,
-                                       .unmet = known.unmet,
-                                       .nondeterminism = finding_nondeterminism(f)});
+    add_case_failure(
+        j, &(struct case_failure){.is_error = !is_of_check(&f->outcome),
+                                  .type = outcome_name(&f->outcome),
+                                  .message = text.message,
+                                  .unproved = unproved_of(&f->outcome),
+                                  .place = shrunk != NULL ? NULL : place,
+                                  .shrunk_message = shrunk != NULL ? shrunk->sentence : NULL,
+                                  .scenario = f->shrunk.text,
+                                  .again = f->again,
+                                  .violation = finding_violation(f),
+                                  .backtrace = description->backtrace,
+                                  .log_lines = description->log_lines,
+                                  .unmet = known.unmet,
+                                  .nondeterminism = finding_nondeterminism(f)});
 }
 
 static int compare_names(const void *a, const void *b) { return strcmp(a, b); }
@@ -210,7 +210,7 @@ static void begin_seed(struct junit *j, uint64_t seed) {
 static void end_seed(struct junit *j, const char *attached) {
     if (attached != NULL) {
         fputs(" <system-out>[[ATTACHMENT|", j->cases);
-        write_escaped(j->cases, attached);
+        write_xml_text(j->cases, attached);
         fputs("]]</system-out>\n  ", j->cases);
     }
     end_case(j);
@@ -224,13 +224,13 @@ void junit_add_finding(struct junit *j, const struct finding *f) {
 
 void junit_add_merged(struct junit *j, const struct merged_finding *f, const char *unmet) {
     begin_seed(j, f->outcome.seed);
-    add_failure(j, &(struct case_failure){.is_error = !is_of_check(&f->outcome),
-                                          .type = outcome_name(&f->outcome),
-                                          .message = f->text != NULL ? f->text : f->signature,
-                                          .unproved = unproved_of(&f->outcome),
-                                          .scenario = f->scenario,
-                                          .unmet = unmet,
-                                          .again = f->again});
+    add_case_failure(j, &(struct case_failure){.is_error = !is_of_check(&f->outcome),
+                                               .type = outcome_name(&f->outcome),
+                                               .message = f->text != NULL ? f->text : f->signature,
+                                               .unproved = unproved_of(&f->outcome),
+                                               .scenario = f->scenario,
+                                               .unmet = unmet,
+                                               .again = f->again});
     end_seed(j, f->report != NULL ? f->report : f->saved_run);
 }
 
@@ -245,7 +245,7 @@ static void add_known(struct junit *j, const struct known_entry *entry) {
     begin_case(j, "known", entry->name, 0);
     fprintf(j->cases,
             "<skipped message=\"known finding in %" PRIu64 " of the runs: ", entry->count);
-    write_escaped(j->cases, entry->reason);
+    write_xml_text(j->cases, entry->reason);
     fputs("\"/>", j->cases);
     j->skipped++;
     end_case(j);
@@ -257,7 +257,7 @@ static void add_undecided(struct junit *j, const struct campaign_result *result)
             "<skipped message=\"%" PRIu64
             " of the runs ended at a limit of raftsim, first at seed %" PRIu64 ": ",
             result->undecided, result->undecided_seed);
-    write_escaped(j->cases, result->undecided_reason);
+    write_xml_text(j->cases, result->undecided_reason);
     fputs("\"/>", j->cases);
     j->skipped++;
     end_case(j);
@@ -321,19 +321,19 @@ void junit_add_notices(struct junit *j, const struct verdict *verdict) {
         begin_case(j, "campaign", n->text, 0);
         if (n->code == EXIT_PASSED) {
             fputs("<skipped message=\"warning: ", j->cases);
-            write_escaped(j->cases, n->text);
+            write_xml_text(j->cases, n->text);
             fputs("\"/>", j->cases);
             j->skipped++;
         } else {
-            add_failure(j, &(struct case_failure){.type = n->kind, .message = n->text});
+            add_case_failure(j, &(struct case_failure){.type = n->kind, .message = n->text});
         }
         end_case(j);
     }
     if (verdict->code == EXIT_PASSED || j->failures + j->errors > 0) return;
     begin_case(j, "campaign", "exit status", 0);
-    add_failure(j, &(struct case_failure){.is_error = true,
-                                          .type = "unfinished",
-                                          .message = "raftsim has printed an error"});
+    add_case_failure(j, &(struct case_failure){.is_error = true,
+                                               .type = "unfinished",
+                                               .message = "raftsim has printed an error"});
     end_case(j);
 }
 

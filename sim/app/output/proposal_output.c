@@ -16,7 +16,7 @@ static const struct {
                [FLAG_UNEXERCISED] = {"skip", "untested", STYLE_PLAIN},
                [FLAG_HIDES] = {"hint", "hides", STYLE_PLAIN}};
 
-static void add_failure(struct text *t, const char *failure, uint64_t runs, uint64_t seeds) {
+static void add_trial_failure(struct text *t, const char *failure, uint64_t runs, uint64_t seeds) {
     if (seeds == 0) text_add(t, "the test \"%s\"", failure);
     else text_add(t, "%s, in %" PRIu64 " of %" PRIu64 " seeds", failure, runs, seeds);
 }
@@ -27,7 +27,7 @@ static void add_reason(struct text *t, const struct flag_result *r) {
     if (r->failure[0] == 0) return;
     if (r->answer == FLAG_HIDES) text_add(t, "it would hide ");
     else text_add(t, r->seeds == 0 ? "the node fails " : "the node fails with ");
-    add_failure(t, r->failure, r->runs, r->seeds);
+    add_trial_failure(t, r->failure, r->runs, r->seeds);
 }
 
 /* ---- JSON ---- */
@@ -63,7 +63,7 @@ static void print_failures(const struct finding_table *table, uint64_t seeds) {
     for (size_t i = 0; i < table->count && i < SHOWN_MAX; i++) {
         char line[OUTPUT_TEXT_MAX];
         struct text t = text_begin(line, sizeof line);
-        add_failure(&t, table->rows[i].signature, table->rows[i].findings, seeds);
+        add_trial_failure(&t, table->rows[i].signature, table->rows[i].findings, seeds);
         output_line(stdout, "  ", line);
     }
     if (table->count > SHOWN_MAX)
@@ -89,7 +89,7 @@ static void print_result(const struct flag_result *r, struct host_flag_set decla
             wording, "      Declare it only if your Raft is designed for this: ", r->flag->meaning);
 }
 
-static void print_text(const struct proposal *p, const char *code) {
+static void print_proposal_text(const struct proposal *p, const char *code) {
     const struct flag_trial *bare = &p->bare;
     const struct campaign *c = bare->setup->campaign;
     const bool has_failures = bare->findings.count + bare->tests.count > 0;
@@ -113,7 +113,7 @@ void proposal_print(const struct proposal *p, enum output_format format) {
     struct text t = text_begin(code, sizeof code);
     declaration_code_add(&t, p->bare.setup->campaign->impl->name, p->flags);
     if (format == OUTPUT_TEXT) {
-        print_text(p, code);
+        print_proposal_text(p, code);
         return;
     }
     for (uint32_t i = 0; i < p->count; i++) print_result_json(&p->results[i]);

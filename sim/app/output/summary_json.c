@@ -113,7 +113,7 @@ static void put_entry(struct json_writer *w, const struct known_entry *e) {
     json_close(w);
 }
 
-static void put_known(struct json_writer *w, const struct known_list *list, uint64_t runs) {
+static void put_known_counts(struct json_writer *w, const struct known_list *list, uint64_t runs) {
     json_put_uint(w, "known", runs);
     json_begin_object(w, "known_entries");
     for (size_t i = 0; list != NULL && i < list->count; i++) put_entry(w, &list->entries[i]);
@@ -190,7 +190,7 @@ void summary_print_json(const struct summary *s, const struct verdict *v) {
     json_put_uint(&w, "events", t->events);
     json_put_uint(&w, "findings", r->findings);
     json_put_uint(&w, "failures", t->failures);
-    put_known(&w, c->known, r->known);
+    put_known_counts(&w, c->known, r->known);
     json_put_uint(&w, "lost_track", r->tally.lost_track);
     json_put_uint(&w, "ignored_harm", r->tally.ignored_harm);
     json_put_uint(&w, "continued", r->continued);

@@ -70,7 +70,7 @@ static void print_cases(FILE *out, const struct case_counts *counts) {
             fprintf(out, "%14" PRIu64 "  %s\n", counts->of[i], case_table[i].meaning);
 }
 
-static void print_exemptions(FILE *out, const struct exemption_counts *counts) {
+static void print_exemption_counts(FILE *out, const struct exemption_counts *counts) {
     fprintf(out, "\nexemptions that were used\n");
     for (enum exemption_id i = 0; i < EXEMPTION_COUNT; i++)
         if (exemption_uses(counts, i) > 0)
@@ -232,7 +232,7 @@ void summary_print(const struct summary *s, struct verdict *v, const struct comm
             summary_print_coverage(stdout, s->result);
             print_kinds(stdout, t);
             print_cases(stdout, &t->cases);
-            print_exemptions(stdout, &t->cases.exemptions);
+            print_exemption_counts(stdout, &t->cases.exemptions);
         }
         if (s->campaign->has_sequences) print_sequences(stdout, t);
         print_totals(s, v);

@@ -98,7 +98,7 @@ static enum exit_code open_start(struct session *s) {
 
 /* ---- progress ---- */
 
-static void show_progress(void *context, const struct explorer *x) {
+static void show_explore_progress(void *context, const struct explorer *x) {
     struct session *s = context;
     if (s->options->is_quiet || !progress_line_is_due(&s->line)) return;
     progress_line_show(&s->line, "depth %u, %zu states, %.0f transitions/s, %zu MB", x->depth,
@@ -145,7 +145,7 @@ static const char *json_end_of(enum explore_end end) {
     return "";
 }
 
-static void print_summary(const struct session *s, enum explore_end end, double seconds) {
+static void print_explore_summary(const struct session *s, enum explore_end end, double seconds) {
     const struct explorer *x = &s->explorer;
     char bounds[OUTPUT_TEXT_MAX];
     struct text t = text_begin(bounds, sizeof bounds);
@@ -279,7 +279,7 @@ static enum exit_code explore(struct session *s) {
         return fail(EXIT_INTERNAL, "explore", "cannot start the search: out of memory");
     enum exit_code code = open_saved(s);
     if (code != EXIT_PASSED) return code;
-    s->explorer.progress = show_progress;
+    s->explorer.progress = show_explore_progress;
     s->explorer.context = s;
     s->explorer.threads = o->campaign.workers;
     s->simulator.cluster->place = &s->place;
@@ -298,7 +298,7 @@ static enum exit_code explore(struct session *s) {
     verdict_add_exploration(&s->verdict, end, &failure);
     const bool is_saved = save_search(s, end);
     code = results_end_without_counts(o, &s->verdict);
-    if (!o->is_quiet) print_summary(s, end, seconds);
+    if (!o->is_quiet) print_explore_summary(s, end, seconds);
     if (is_saved && !o->is_quiet && o->format == OUTPUT_TEXT)
         printf("saved %s; run the same command to resume\n", s->own->resume_path);
     return code;

@@ -9,7 +9,7 @@
 #include "base/common/setting.h"
 #include "search/judge/fuzz_campaign.h"
 
-static void print_skipped(const struct common_options *o, const struct fuzz_starts *starts) {
+static void print_skipped_start(const struct common_options *o, const struct fuzz_starts *starts) {
     results_begin(o, "fuzzing");
     for (size_t i = 0; i < starts->files.count; i++) {
         const char *path = starts->files.paths[i], *missing = starts->items[i].missing;
@@ -74,8 +74,8 @@ static void print_json(const struct common_options *o, const struct fuzz_summary
     json_end_line(&w);
 }
 
-static void print_summary(const struct common_options *o, const struct fuzz_summary *f,
-                          struct verdict *v) {
+static void print_fuzz_summary(const struct common_options *o, const struct fuzz_summary *f,
+                               struct verdict *v) {
     const bool has_totals = v->code != EXIT_USAGE && !o->is_quiet;
     if (has_totals && o->format == OUTPUT_TEXT) print_settings(o, f, v);
     if (results_junit() != NULL)
@@ -87,6 +87,7 @@ static void print_summary(const struct common_options *o, const struct fuzz_summ
 
 enum exit_code fuzz_session_run(const struct common_options *o, const char *corpus,
                                 const struct fuzz_starts *starts) {
-    static const struct fuzz_printer printer = {print_skipped, &results_of_others, print_summary};
+    static const struct fuzz_printer printer = {print_skipped_start, &results_of_others,
+                                                print_fuzz_summary};
     return fuzz_campaign_run(o, corpus, starts, &printer);
 }

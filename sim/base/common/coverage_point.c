@@ -5,11 +5,12 @@
 #include <stddef.h>
 
 #define COVERAGE_POINT_NAME(point, name, needs) (name),
-static const char *const names[COVERAGE_POINT_COUNT] = {COVERAGE_POINT_ROWS(COVERAGE_POINT_NAME)};
+static const char *const point_names[COVERAGE_POINT_COUNT] = {
+    COVERAGE_POINT_ROWS(COVERAGE_POINT_NAME)};
 
 const char *coverage_point_name(enum coverage_point event) {
     assert(event < COVERAGE_POINT_COUNT);
-    return names[event];
+    return point_names[event];
 }
 
 static const char *const labels[COVERAGE_POINT_COUNT] = {
@@ -36,7 +37,7 @@ static const char *const labels[COVERAGE_POINT_COUNT] = {
 
 const char *coverage_point_label(enum coverage_point event) {
     assert(event < COVERAGE_POINT_COUNT);
-    return labels[event] != NULL ? labels[event] : names[event];
+    return labels[event] != NULL ? labels[event] : point_names[event];
 }
 
 #define COVERAGE_POINT_NEEDS(point, name, needs) (needs),

@@ -28,13 +28,13 @@ const struct violation_message message_table[MESSAGE_COUNT] = {
 enum field_type { FIELD_NODE, FIELD_NUMBER, FIELD_TEXT };
 
 #define NODE(name) {#name, FIELD_NODE, offsetof(struct violation_fields, name)},
-#define NUMBER(name) {#name, FIELD_NUMBER, offsetof(struct violation_fields, name)},
+#define SLOT_NUMBER(name) {#name, FIELD_NUMBER, offsetof(struct violation_fields, name)},
 #define TEXT(name) {#name, FIELD_TEXT, offsetof(struct violation_fields, name)},
 static const struct field {
     const char *name;
     enum field_type type;
     size_t offset;
-} field_table[] = {VIOLATION_FIELDS(NODE, NUMBER, TEXT)};
+} field_table[] = {VIOLATION_FIELDS(NODE, SLOT_NUMBER, TEXT)};
 enum { FIELD_COUNT = sizeof field_table / sizeof field_table[0] };
 
 struct message_signature message_signature(enum message_id message) {

@@ -34,7 +34,7 @@ struct trial {
 
 /* Go ignores the failure of one of its reservations, so a runtime that survives a load without ample
  * room would still die in a run. */
-static void load(void *context) {
+static void load_into_space(void *context) {
     const struct trial *trial = context;
     const size_t before_mib = room_mib();
     dup2(trial->output, STDERR_FILENO);
@@ -81,7 +81,7 @@ bool address_space_fits(const char *path) {
     if (!is_limited()) return true;
     if (room_mib() == AMPLE_MIB) return true;
     struct trial trial = {path, memfd_create("output", MFD_CLOEXEC)};
-    struct subprocess child = {.work = load,
+    struct subprocess child = {.work = load_into_space,
                                .context = &trial,
                                .progress = shared_memory_new(sizeof *child.progress),
                                .is_quiet = true};

@@ -12,7 +12,7 @@ struct header {
 };
 
 /* One more follows the last function, and gives its end. */
-struct entry {
+struct go_entry {
     uint32_t code, record;
 };
 
@@ -34,7 +34,7 @@ static bool read_header(struct elf_image table, struct header *h) {
     return read_at(table, 0, h, sizeof *h) && (h->magic == magic_1_18 || h->magic == magic_1_20) &&
            h->pointer_size == sizeof h->text && h->names >= sizeof *h && h->names < h->units &&
            h->units <= h->entries && h->entries <= table.size &&
-           h->function_count < (table.size - h->entries) / sizeof(struct entry) &&
+           h->function_count < (table.size - h->entries) / sizeof(struct go_entry) &&
            table.bytes[h->units - 1] == 0;
 }
 
@@ -89,7 +89,7 @@ bool go_functions_find(const struct elf_image *file, struct go_functions *out) {
 
 ElfW(Sym) go_functions_symbol(const struct go_functions *g, size_t nth) {
     assert(nth < g->count);
-    struct entry e[2] = {{0, 0}, {0, 0}};
+    struct go_entry e[2] = {{0, 0}, {0, 0}};
     uint32_t name = UINT32_MAX; /* The name's offset is the second word of the function's record. */
     read_at(g->entries, nth * sizeof e[0], e, sizeof e);
     read_at(g->entries, (uint64_t)e[0].record + sizeof name, &name, sizeof name);

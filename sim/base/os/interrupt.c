@@ -5,19 +5,19 @@
 
 volatile sig_atomic_t interrupt_signal;
 
-static void record_signal(int signal_number) {
+static void record_interrupt(int signal_number) {
     if (signal_number != SIGALRM || interrupt_signal == 0) interrupt_signal = signal_number;
 }
 
 void interrupt_catch(void) {
     interrupt_signal = 0;
-    signal(SIGINT, record_signal);
-    signal(SIGTERM, record_signal);
+    signal(SIGINT, record_interrupt);
+    signal(SIGTERM, record_interrupt);
 }
 
 /* The signal may reach a thread of a loaded Go library, whose runtime requires SA_ONSTACK. */
 void interrupt_after(unsigned seconds) {
-    struct sigaction action = {.sa_handler = record_signal, .sa_flags = SA_RESTART | SA_ONSTACK};
+    struct sigaction action = {.sa_handler = record_interrupt, .sa_flags = SA_RESTART | SA_ONSTACK};
     sigaction(SIGALRM, &action, NULL);
     alarm(seconds);
 }

@@ -14,7 +14,7 @@
 
 #include "base/common/shortage.h"
 
-static const char purpose[] = "copy the library into memory";
+static const char loading_purpose[] = "copy the library into memory";
 
 /* ---- mappings ---- */
 
@@ -24,7 +24,7 @@ char *loaded_files_list(void) {
     if (maps == NULL) return NULL;
     const bool is_read = getdelim(&text, &(size_t){0}, 0, maps) > 0;
     fclose(maps);
-    if (!is_read) shortage_exit(purpose);
+    if (!is_read) shortage_exit(loading_purpose);
     return text;
 }
 
@@ -32,14 +32,14 @@ char *loaded_files_list(void) {
  * Unlike mmap(), mremap() tells a profiler nothing, so `perf record` still finds the names in the original file. */
 static void replace(void *start, size_t size, int access) {
     const int file = memfd_create("library", MFD_CLOEXEC);
-    if (file < 0 || ftruncate(file, (off_t)size) != 0) shortage_exit(purpose);
+    if (file < 0 || ftruncate(file, (off_t)size) != 0) shortage_exit(loading_purpose);
     /* A short write leaves out only the pages beyond the end of the original. */
     syscall(SYS_write, file, start, size);
     void *copy = mmap(NULL, size, access, MAP_PRIVATE, file, 0);
     close(file);
     if (copy == MAP_FAILED ||
         mremap(copy, size, size, MREMAP_MAYMOVE | MREMAP_FIXED, start) != start)
-        shortage_exit(purpose);
+        shortage_exit(loading_purpose);
 }
 
 static bool can_change(const char *path) {
@@ -87,9 +87,9 @@ static struct kept_file {
 
 void loaded_files_keep(const char *path) {
     const size_t size = strlen(path) + 1;
-    struct kept_file *k = shortage_realloc(NULL, sizeof *k + size, purpose);
+    struct kept_file *k = shortage_realloc(NULL, sizeof *k + size, loading_purpose);
     *k = (struct kept_file){.next = kept_files, .descriptor = loaded_files_copy(path)};
-    if (k->descriptor < 0) shortage_exit(purpose);
+    if (k->descriptor < 0) shortage_exit(loading_purpose);
     stat(path, &k->original);
     memcpy(k->path, path, size);
     kept_files = k;

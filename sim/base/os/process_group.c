@@ -17,14 +17,14 @@ static double stopped_cpu_seconds;
 
 /* ---- recognising a program ---- */
 
-static bool read_at(int file, void *bytes, size_t size, uint64_t offset) {
+static bool read_process_memory(int file, void *bytes, size_t size, uint64_t offset) {
     return pread(file, bytes, size, (off_t)offset) == (ssize_t)size;
 }
 
 static bool has_pie_flag(int file, const ElfW(Phdr) * segment) {
     ElfW(Dyn) entry;
     for (uint64_t at = 0; at < segment->p_filesz; at += sizeof entry) {
-        if (!read_at(file, &entry, sizeof entry, segment->p_offset + at)) break;
+        if (!read_process_memory(file, &entry, sizeof entry, segment->p_offset + at)) break;
         if (entry.d_tag == DT_FLAGS_1) return entry.d_un.d_val & DF_1_PIE;
     }
     return false;
@@ -35,10 +35,13 @@ static bool has_pie_flag(int file, const ElfW(Phdr) * segment) {
 static bool is_elf_program(int file) {
     ElfW(Ehdr) header;
     ElfW(Phdr) segment;
-    if (!read_at(file, &header, sizeof header, 0) || memcmp(header.e_ident, ELFMAG, SELFMAG) != 0)
+    if (!read_process_memory(file, &header, sizeof header, 0) ||
+        memcmp(header.e_ident, ELFMAG, SELFMAG) != 0)
         return false;
     for (uint32_t i = 0; i < header.e_phnum && header.e_type == ET_DYN; i++) {
-        if (!read_at(file, &segment, sizeof segment, header.e_phoff + i * sizeof segment)) break;
+        if (!read_process_memory(file, &segment, sizeof segment,
+                                 header.e_phoff + i * sizeof segment))
+            break;
         if (segment.p_type == PT_INTERP) return true;
         if (segment.p_type == PT_DYNAMIC && has_pie_flag(file, &segment)) return true;
     }
@@ -49,7 +52,8 @@ bool process_group_can_run(const char *path) {
     char magic[2];
     int file = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK); /* Opening a FIFO must not block. */
     if (file < 0) return false;
-    bool is_script = read_at(file, magic, sizeof magic, 0) && memcmp(magic, "#!", 2) == 0;
+    bool is_script =
+        read_process_memory(file, magic, sizeof magic, 0) && memcmp(magic, "#!", 2) == 0;
     bool is_program = is_script || is_elf_program(file);
     close(file);
     return is_program;

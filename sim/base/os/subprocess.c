@@ -15,6 +15,7 @@
 #include "base/common/shortage.h"
 #include "base/common/sparse_array.h"
 #include "clock.h"
+#include "exit_code.h"
 #include "gcov.h"
 #include "interrupt.h"
 
@@ -173,7 +174,6 @@ void subprocess_beat(void) {
 }
 
 _Noreturn void subprocess_fail(void) {
-    enum { EXIT_INTERNAL = 5 };
     assert(os_error.number != 0);
     if (own_progress == NULL) {
         fflush(stdout);
@@ -195,7 +195,7 @@ void subprocess_set_quiet(bool is_quiet) {
 
 /* ---- supervising ---- */
 
-static double seconds_of(const struct timeval *time) {
+static double seconds_of_timeval(const struct timeval *time) {
     return (double)time->tv_sec + (double)time->tv_usec / 1e6;
 }
 
@@ -210,7 +210,7 @@ static void reap(struct subprocess *p, int options) {
     if (reaped != 0) forget_own_child(p->pid);
     if (adopts_orphans) reap_orphans();
     if (reaped == 0) return;
-    p->cpu_seconds = seconds_of(&usage.ru_utime) + seconds_of(&usage.ru_stime);
+    p->cpu_seconds = seconds_of_timeval(&usage.ru_utime) + seconds_of_timeval(&usage.ru_stime);
     p->signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
     p->exit_status = WIFEXITED(status) ? WEXITSTATUS(status) : 0;
     bool is_done = p->progress != NULL ? p->progress->is_done : status == 0;

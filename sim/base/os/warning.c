@@ -10,7 +10,7 @@
 enum { WARNINGS_MAX = 32 }; /* Further ones are only printed. */
 
 static struct warning warnings[WARNINGS_MAX];
-static size_t count;
+static size_t warning_count;
 
 void warning_print(const char *kind, const char *format, ...) {
     char words[WARNING_TEXT_SIZE], line[WARNING_TEXT_SIZE];
@@ -20,15 +20,15 @@ void warning_print(const char *kind, const char *format, ...) {
     va_end(arguments);
     struct text t = text_begin(line, sizeof line);
     text_add_printable(&t, words);
-    for (size_t i = 0; i < count; i++)
+    for (size_t i = 0; i < warning_count; i++)
         if (strcmp(warnings[i].text, line) == 0) return;
     fflush(stdout);
     fprintf(stderr, "raftsim: warning: %s\n", line);
-    if (count == WARNINGS_MAX) return;
-    warnings[count].kind = kind;
-    memcpy(warnings[count++].text, line, t.length + 1);
+    if (warning_count == WARNINGS_MAX) return;
+    warnings[warning_count].kind = kind;
+    memcpy(warnings[warning_count++].text, line, t.length + 1);
 }
 
 const struct warning *warning_at(size_t position) {
-    return position < count ? &warnings[position] : NULL;
+    return position < warning_count ? &warnings[position] : NULL;
 }

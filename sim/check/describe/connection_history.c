@@ -72,7 +72,7 @@ static bool is_mostly_unanswered(const struct closing_route *r) {
     return 2 * r->unanswered > r->count;
 }
 
-static void cite(const struct closing_route *r, struct violation *v) {
+static void cite_closing(const struct closing_route *r, struct violation *v) {
     char line[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(line, sizeof line);
     text_add(&t, "since step %" PRIu64 ", n%u has closed %" PRIu64 " connections ", r->first_step,
@@ -95,7 +95,7 @@ void connection_history_cite(const struct connection_history *h, const struct cl
         for (const struct closing_route *r = h->routes; r < h->routes + h->route_count; r++)
             if (keeps_closing(h, c, r) && is_mostly_unanswered(r) == is_unanswered &&
                 count++ < LINES_MAX)
-                cite(r, v);
+                cite_closing(r, v);
     if (count > LINES_MAX)
         violation_add_evidence(v, 0, 0, "connections keep closing on %u more route%s",
                                count - LINES_MAX, plural(count - LINES_MAX));

@@ -88,7 +88,8 @@ static void add_packet(struct exchange *e, const struct cluster *c) {
     if (packet == NULL || continues_turn(e, packet)) add_kind(e, &event);
 }
 
-static void add_request(struct exchange *e, const struct cluster *c, enum exchange_type type) {
+static void add_exchange_request(struct exchange *e, const struct cluster *c,
+                                 enum exchange_type type) {
     struct exchange_kind event = event_of(c, type);
     if (type == EXCHANGE_REFUSED) e->refusal_steps[event.target] = c->steps;
     if (!count_again(e, &event)) add_kind(e, &event);
@@ -114,9 +115,10 @@ void exchange_observe(struct exchange *e, const struct cluster *c) {
     if (role == NODE_CANDIDATE || role == NODE_PRECANDIDATE) e->candidates |= node_bit(r->node);
     if (r->source != 0) add_packet(e, c);
     note_reply(e, c);
-    if (has_refused_final_read(c)) add_request(e, c, EXCHANGE_REFUSED);
+    if (has_refused_final_read(c)) add_exchange_request(e, c, EXCHANGE_REFUSED);
     else if (r->event == NODE_PROPOSE || r->event == NODE_READ)
-        add_request(e, c, r->effects->refused ? EXCHANGE_REFUSED : EXCHANGE_TAKEN);
+        add_exchange_request(e, c, r->effects->refused ? EXCHANGE_REFUSED : EXCHANGE_TAKEN);
     for (const struct fact *f = r->facts; f < r->facts + r->fact_count; f++)
-        if (f->type == FACT_REFUSE && f->u.refusal.is_late) add_request(e, c, EXCHANGE_REFUSED);
+        if (f->type == FACT_REFUSE && f->u.refusal.is_late)
+            add_exchange_request(e, c, EXCHANGE_REFUSED);
 }

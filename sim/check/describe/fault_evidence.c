@@ -171,8 +171,8 @@ static bool precedes(const struct fault_history *h, struct chosen chosen,
 }
 
 /* `previous` is the fault that was cited last. */
-static const struct evidence *cite(const struct fault_history *h, struct choice_of_faults *s,
-                                   struct chosen chosen, const struct evidence *previous) {
+static const struct evidence *cite_fault(const struct fault_history *h, struct choice_of_faults *s,
+                                         struct chosen chosen, const struct evidence *previous) {
     const struct past_fault *f = chosen.fault;
     char line[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(line, sizeof line);
@@ -235,7 +235,7 @@ void fault_history_cite(const struct fault_history *h, const struct cluster *c,
     }
     qsort(s.chosen, s.count, sizeof s.chosen[0], compare_numbers);
     const struct evidence *previous = NULL;
-    for (uint32_t i = 0; i < s.count; i++) previous = cite(h, &s, s.chosen[i], previous);
+    for (uint32_t i = 0; i < s.count; i++) previous = cite_fault(h, &s, s.chosen[i], previous);
     cite_replacement(c, v);
     if (s.is_incomplete && cites_all)
         violation_add_evidence(v, 0, 0, "the trace shows further, earlier faults");

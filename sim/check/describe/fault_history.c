@@ -82,7 +82,7 @@ static void add_node_fault(struct text *t, const struct cluster *c, const struct
 }
 
 /* A shrunk scenario counts these requests among its faults. */
-static void add_request(struct text *t, const struct cluster *c, const struct action *a) {
+static void add_requested_fault(struct text *t, const struct cluster *c, const struct action *a) {
     if (a->type == ACTION_SNAPSHOT) text_add(t, "n%u was asked to take a snapshot", a->node);
     if (a->type == ACTION_TRANSFER)
         text_add(t, "n%u was asked to transfer its leadership to n%u", a->source, a->node);
@@ -157,7 +157,7 @@ static void note_action(struct fault_history *h, const struct cluster *c,
     const bool is_clock = action_table[a->type].fault == FAULT_CLOCK;
     if (is_clock) add_clock_fault(&t, a);
     else add_node_fault(&t, c, p);
-    if (!c->is_liveness_phase) add_request(&t, c, a);
+    if (!c->is_liveness_phase) add_requested_fault(&t, c, a);
     const enum past_kind kind = is_clock ? PAST_CLOCK : t.length > 0 ? PAST_NODE : PAST_NETWORK;
     if (kind == PAST_NETWORK) add_network_fault(&t, h, c, p);
     if (t.length == 0) return;

@@ -88,16 +88,16 @@ static void add_item(struct list *l) {
 }
 #define ADD(list, ...) (add_item(list), text_add((list)->text, __VA_ARGS__))
 
-static void add_role(struct list *l, const struct node_view *before,
-                     const struct node_view *after) {
+static void add_role_change(struct list *l, const struct node_view *before,
+                            const struct node_view *after) {
     bool is_new = before->role != after->role || before->term != after->term;
     if (is_new)
         ADD(l, "becomes %s of term %llu", performed_role_names[after->role], (ull)after->term);
     if (after->vote != before->vote && after->vote != 0) ADD(l, "votes for n%u", after->vote);
 }
 
-static void add_log(struct list *l, const struct cluster *c, node_id id,
-                    const struct node_view *before) {
+static void add_log_change(struct list *l, const struct cluster *c, node_id id,
+                           const struct node_view *before) {
     const struct node_view *after = cluster_view(c, id);
     uint64_t from = c->effects.save_from;
     if (after->snapshot.index > before->snapshot.index)
@@ -145,10 +145,10 @@ static void add_step(struct list *l, const struct cluster *c, node_id id) {
     const struct node_view *before = c->record.before, *after = cluster_view(c, id);
     const struct node_effects *e = &c->effects;
     const struct sent_role *shown = &c->processes[id].sent_role;
-    add_role(l, before, after);
+    add_role_change(l, before, after);
     if (shown->step == c->record.number)
         ADD(l, "acts as %s of term %llu", performed_role_names[shown->role], (ull)shown->term);
-    add_log(l, c, id, before);
+    add_log_change(l, c, id, before);
     if (e->save_chunk)
         ADD(l, "stores bytes %llu..%llu", (ull)e->chunk.offset,
             (ull)(e->chunk.offset + e->chunk.length));
@@ -219,7 +219,7 @@ static void add_range(struct list *l, const char *word, uint64_t first, uint64_t
     else ADD(l, "%s %llu..%llu", word, (ull)first, (ull)last);
 }
 
-static void add_command(struct list *l, const char *word, uint64_t command) {
+static void add_performed_command(struct list *l, const char *word, uint64_t command) {
     const char *name = operation_name(l->names, command);
     if (name != NULL) {
         ADD(l, "%s %s", word, name);
@@ -229,7 +229,7 @@ static void add_command(struct list *l, const char *word, uint64_t command) {
 }
 
 /* False: the crash has left the disk as the node saw it, and durable. */
-static bool add_crash(const struct cluster *c, const struct fact *crash, struct text *out) {
+static bool add_crash_fact(const struct cluster *c, const struct fact *crash, struct text *out) {
     const struct files *files = c->disk_driver->files(c, crash->node);
     const char *lost = files != NULL ? files_lost(files) : "";
     uint32_t unsynced = files != NULL ? files_unsynced(files, UINT64_MAX) : 0;
@@ -242,7 +242,7 @@ static bool add_crash(const struct cluster *c, const struct fact *crash, struct 
 }
 
 bool performed_text_loss(const struct cluster *c, const struct fact *f, struct text *out) {
-    if (f->type == FACT_CRASH) return add_crash(c, f, out);
+    if (f->type == FACT_CRASH) return add_crash_fact(c, f, out);
     if (f->type == FACT_GONE)
         text_add(out, "reported as durable, but lost: write %llu", (ull)f->u.write);
     else if (f->type != FACT_CORRUPTION) return false;
@@ -277,8 +277,8 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
         ADD(l, "installs the snapshot at %llu",
             (ull)cluster_own_index(c, f->u.restore.snapshot.index));
         return;
-    case FACT_ANSWER: add_command(l, "answers", f->u.applied.entry.command); return;
-    case FACT_SERVE: add_command(l, "serves the read", f->u.read.handle); return;
+    case FACT_ANSWER: add_performed_command(l, "answers", f->u.applied.entry.command); return;
+    case FACT_SERVE: add_performed_command(l, "serves the read", f->u.read.handle); return;
     case FACT_CRASH:
     case FACT_CORRUPTION:
     case FACT_GONE:
@@ -292,8 +292,8 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
         return;
     case FACT_REFUSE:
         if (f->u.refusal.is_late)
-            add_command(l, f->u.refusal.is_definite ? "refuses" : "gives up on",
-                        f->u.refusal.operation);
+            add_performed_command(l, f->u.refusal.is_definite ? "refuses" : "gives up on",
+                                  f->u.refusal.operation);
         return;
     case FACT_KV:
         add_item(l);
@@ -318,7 +318,7 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
     assert(false);
 }
 
-static bool is_request(enum action_type type) {
+static bool is_request_packet(enum action_type type) {
     return type == ACTION_PROPOSE || type == ACTION_OPEN || type == ACTION_RECONFIGURE ||
            type == ACTION_TRANSFER;
 }
@@ -352,11 +352,11 @@ void performed_text_caused(const struct operation_names *names, const struct clu
     }
     if (performed_text_start_loss(c, a)[0] != '\0')
         ADD(l, "n%u loses %s", a->node, performed_text_start_loss(c, a));
-    if (has_step && is_request(p->action->type) && c->effects.refused) ADD(l, "refuses");
+    if (has_step && is_request_packet(p->action->type) && c->effects.refused) ADD(l, "refuses");
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) add_fact(l, c, f);
     for (uint32_t i = 0; has_step && c->record.has_answers && i < c->effects.read_count; i++)
         if (!c->effects.reads[i].is_served)
-            add_command(l, "refuses the read", c->effects.reads[i].handle);
+            add_performed_command(l, "refuses the read", c->effects.reads[i].handle);
     if (has_step && p->action->type == ACTION_DELIVER && !node_facts(c->impl)->has_long_events)
         add_refusal(l, c, p->packet);
     if (applied_from != 0)

@@ -37,7 +37,7 @@ static bool are_all(const struct links *links, node_set nodes) {
 }
 
 /* The arrows are those of the statement `latency`. */
-static void add_links(struct text *t, const struct links *links, node_set nodes) {
+static void add_slow_links(struct text *t, const struct links *links, node_set nodes) {
     const char *before = "";
     FOR_EACH_NODE (source, nodes)
         FOR_EACH_NODE (target, links->targets[source]) {
@@ -54,13 +54,13 @@ static double milliseconds(uint32_t us) {
     return tenths / 10.0;
 }
 
-static void cite(const struct cluster *c, const struct links *links, node_set nodes,
-                 struct latency_range latency, struct violation *v) {
+static void cite_slow_links(const struct cluster *c, const struct links *links, node_set nodes,
+                            struct latency_range latency, struct violation *v) {
     char list[EVIDENCE_TEXT_SIZE / 2];
     struct text t = text_begin(list, sizeof list);
     if (node_set_count(nodes) > 2 && are_all(links, nodes))
         text_add(&t, "all among %s", nodes_text(nodes).text);
-    else add_links(&t, links, nodes);
+    else add_slow_links(&t, links, nodes);
     text_mark_cut(&t, "...");
     violation_add_evidence(
         v, 0, 0,
@@ -82,6 +82,6 @@ void slow_links_cite(const struct cluster *c, struct violation *v) {
             if (lines++ == LINES_MAX) return;
             const struct links links = find_links(c, nodes, latency);
             FOR_EACH_NODE (id, nodes) cited.targets[id] |= links.targets[id];
-            cite(c, &links, nodes, latency, v);
+            cite_slow_links(c, &links, nodes, latency, v);
         }
 }

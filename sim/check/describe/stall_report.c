@@ -187,7 +187,7 @@ static void add_requests(struct text *t, const struct stall *s, enum exchange_ty
     text_add(t, " %s %s %llu requests", has_or_have(nodes), request_verb(type), (ull)count);
 }
 
-static void add_applied(struct text *t, const struct stall *s) {
+static void add_stalled_apply(struct text *t, const struct stall *s) {
     struct stall_mark highest = {0, UINT64_MAX};
     FOR_EACH_NODE (id, s->c->live_quorum) {
         struct stall_mark mark = s->watch->marks[id].applied;
@@ -228,7 +228,7 @@ static void write_stuck(const struct stall *s) {
     if (!waits_for_clients(s)) return;
     add_requests(&t, s, EXCHANGE_TAKEN);
     add_requests(&t, s, EXCHANGE_REFUSED);
-    add_applied(&t, s);
+    add_stalled_apply(&t, s);
 }
 
 /* ---- the cycle ---- */
@@ -343,7 +343,7 @@ static void write_cycle(const struct stall *s) {
 /* ---- evidence ---- */
 
 /* Returns the text of the new item, which has no room if the list is full. */
-static struct text cite(struct stall_report *out, uint64_t step, node_id node) {
+static struct text cite_in_stall(struct stall_report *out, uint64_t step, node_id node) {
     static char unused[1];
     if (out->evidence_count == EVIDENCE_OF_RULE_MAX) return text_begin(unused, sizeof unused);
     struct evidence *item = &out->evidence[out->evidence_count++];
@@ -352,7 +352,7 @@ static struct text cite(struct stall_report *out, uint64_t step, node_id node) {
 }
 
 static void cite_kind(const struct stall *s, const struct exchange_kind *kind) {
-    struct text t = cite(s->out, kind->step, kind->target);
+    struct text t = cite_in_stall(s->out, kind->step, kind->target);
     if (kind->type == EXCHANGE_PACKET)
         text_add(&t, "n%u -> n%u %s", kind->source, kind->target, kind->label);
     else text_add(&t, "n%u has %s a request", kind->target, request_verb(kind->type));
@@ -374,7 +374,7 @@ static void cite_configurations(const struct stall *s) {
             if (memcmp(&m, &first, sizeof m) == 0) same |= node_bit(id);
         }
         rest &= ~same;
-        struct text t = cite(s->out, 0, 0);
+        struct text t = cite_in_stall(s->out, 0, 0);
         add_nodes(&t, same);
         text_add(&t, " %s ", has_or_have(same));
         describe_members(&t, &first);
@@ -385,7 +385,7 @@ static void cite_configurations(const struct stall *s) {
 static void cite_outsiders(const struct stall *s) {
     const node_set outside = cluster_ids(s->c) & ~s->c->live_quorum;
     if (!node_facts(s->c->impl)->may_hide_members || outside == 0) return;
-    struct text t = cite(s->out, 0, 0);
+    struct text t = cite_in_stall(s->out, 0, 0);
     text_add(&t, "the cluster must work without ");
     add_nodes(&t, outside);
     text_add(&t, ", because raftsim takes the other nodes for a majority of the voters");
@@ -394,7 +394,7 @@ static void cite_outsiders(const struct stall *s) {
 static void cite_overflow(const struct stall *s) {
     const struct network *n = &s->c->network;
     if (n->overflow_step <= s->watch->progress.step) return;
-    struct text t = cite(s->out, 0, 0);
+    struct text t = cite_in_stall(s->out, 0, 0);
     text_add(&t,
              "the simulated network was full, and has dropped %llu packets, the last in step %llu",
              (ull)n->overflow_count, (ull)n->overflow_step);
@@ -403,7 +403,7 @@ static void cite_overflow(const struct stall *s) {
 static void cite_term(const struct stall *s) {
     const struct exchange *e = s->exchange;
     if (s->c->level < LEVEL_ROLE || exchange_term(s->c) <= e->term) return;
-    struct text t = cite(s->out, 0, 0);
+    struct text t = cite_in_stall(s->out, 0, 0);
     text_add(&t, "the term has risen from %llu to %llu since step %llu", (ull)e->term,
              (ull)exchange_term(s->c), (ull)e->step);
 }
@@ -450,7 +450,7 @@ static void cite_errors(const struct stall *s, node_set nodes) {
         }
         const struct result_count *all = &counts.items[0];
         if (all->failures <= all->successes) continue;
-        struct text t = cite(s->out, 0, 0);
+        struct text t = cite_in_stall(s->out, 0, 0);
         text_add(&t, "n%u has failed %llu of its last %llu requests, most often with: %s", node,
                  (ull)all->failures, (ull)all->failures + all->successes, all->errors[0].text);
     }
@@ -466,7 +466,7 @@ static void cite_notes(const struct stall *s, const char *lines, const char *mar
         for (uint32_t i = 0; i < s->out->evidence_count; i++)
             is_new &= strncmp(s->out->evidence[i].text, note, (size_t)length) != 0;
         if (!is_new || s->out->evidence_count == EVIDENCE_OF_RULE_MAX) continue;
-        struct text t = cite(s->out, 0, 0);
+        struct text t = cite_in_stall(s->out, 0, 0);
         text_add(&t, "%.*s", length, note);
         s->out->evidence[s->out->evidence_count - 1].is_detail = strcmp(mark, DETAIL_MARK) == 0;
     }
@@ -479,7 +479,7 @@ static void cite_programs(const struct stall *s, node_set nodes, const char *mar
 
 static void cite_message(const struct stall *s, wire_id id) {
     const struct wire_message *m = wire_at(&s->c->wire, id);
-    struct text t = cite(s->out, m->step, m->source);
+    struct text t = cite_in_stall(s->out, m->step, m->source);
     text_add(&t, "n%u sent n%u: ", m->source, m->target);
     wire_add_text(&t, &s->c->wire, id);
 }
@@ -504,7 +504,7 @@ static void cite_elections(const struct stall *s) {
     }
     if (request != 0) cite_message(s, request);
     if (refusal != 0) cite_message(s, refusal);
-    struct text t = cite(s->out, 0, 0);
+    struct text t = cite_in_stall(s->out, 0, 0);
     text_add(&t,
              "no node leads; since step %llu, the decoder has seen %u request%s for a vote, %u "
              "granted and %u refused",
@@ -523,7 +523,7 @@ static void cite_roles(const struct stall *s) {
         cite_elections(s);
         return;
     }
-    struct text t = cite(s->out, 0, 0);
+    struct text t = cite_in_stall(s->out, 0, 0);
     text_add(&t, "n%u has acted as the leader of term %llu since step %llu", leader,
              (ull)role->term, (ull)role->step);
     if (later == 0) return;
@@ -577,11 +577,11 @@ void stall_report_write(const struct cluster *c, const struct stall_watch *w,
     cite_outsiders(&s);
     cite_overflow(&s);
     if (full != NULL) {
-        struct text t = cite(out, 0, 0);
+        struct text t = cite_in_stall(out, 0, 0);
         text_add(&t, "the run ends before the limit of a stall: %s", full);
     }
     if (c->setup_awaits != 0) {
-        struct text t = cite(out, 0, 0);
+        struct text t = cite_in_stall(out, 0, 0);
         text_add(&t, "the setup phase has not ended: %s",
                  c->setup_awaits & 1 ? "no write was acknowledged"
                                      : "a voter has applied no command");

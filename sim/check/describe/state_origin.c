@@ -46,16 +46,16 @@ static bool is_wrong_answer(const struct violation *v) {
             v->message == MESSAGE_VALUE_CHANGED || v->message == MESSAGE_VALUE_CORRUPT);
 }
 
-static bool is_cited(const struct violation *v, node_id id, uint64_t step, bool is_fault) {
+static bool is_origin_cited(const struct violation *v, node_id id, uint64_t step, bool is_fault) {
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
         if (e->node == id && e->step == step && (e->is_fault || !is_fault)) return true;
     return false;
 }
 
 static bool adds_facts(const struct state_origin *o, const struct violation *v, node_id id) {
-    return (o->has_restarted && !is_cited(v, id, o->crash_step, true)) ||
-           (o->restored.step != 0 && !is_cited(v, id, o->restored.step, false)) ||
-           (o->received.step != 0 && !is_cited(v, id, o->received.step, false));
+    return (o->has_restarted && !is_origin_cited(v, id, o->crash_step, true)) ||
+           (o->restored.step != 0 && !is_origin_cited(v, id, o->restored.step, false)) ||
+           (o->received.step != 0 && !is_origin_cited(v, id, o->received.step, false));
 }
 
 static void add_snapshot(struct text *t, const char *verb, const struct origin_snapshot *s) {

@@ -13,7 +13,7 @@
 
 /* ---- the node that a fault hits ---- */
 
-static node_id choose_node(struct cluster *c, enum choice_label label, uint16_t subject) {
+static node_id choose_fault_target(struct cluster *c, enum choice_label label, uint16_t subject) {
     return (node_id)(1 + choice_take(c->choices, label, subject, cluster_count(c)));
 }
 
@@ -46,7 +46,7 @@ static bool has_cut(const struct cluster *c) {
     return false;
 }
 
-static void heal(struct cluster *c) {
+static void heal_partition(struct cluster *c) {
     if (choice_take(c->choices, CHOICE_HEAL, 0, 2) == 0) return;
     cluster_cover(c, COVERAGE_HEAL);
     action_perform(c, &(struct action){.type = ACTION_HEAL});
@@ -59,8 +59,8 @@ static void partition(struct cluster *c) {
     uint32_t chosen = choice_take(c->choices, CHOICE_PARTITION, 0, PARTITION_SHAPE_COUNT + 1);
     if (chosen == 0) return;
     struct partition p = {.shape = (enum partition_shape)(chosen - 1)};
-    p.first = aim(c, choose_node(c, CHOICE_PARTITION_NODE, FIRST));
-    p.second = choose_node(c, CHOICE_PARTITION_NODE, SECOND);
+    p.first = aim(c, choose_fault_target(c, CHOICE_PARTITION_NODE, FIRST));
+    p.second = choose_fault_target(c, CHOICE_PARTITION_NODE, SECOND);
     bool has_sides = p.shape == PARTITION_HALVES || p.shape == PARTITION_BRIDGE;
     FOR_EACH_NODE (id, has_sides ? cluster_ids(c) : 0)
         if (choice_take(c->choices, CHOICE_PARTITION_SIDE, id, 2) != 0) p.side |= node_bit(id);
@@ -165,7 +165,8 @@ static void repeat_read(struct cluster *c) {
     uint32_t number = is_alone ? 0 : chosen;
     const struct client *client = &c->clients[number];
     if (chosen == 0 || client->wait != CLIENT_READ || client->retry_us == 0) return;
-    struct action read = {.type = ACTION_READ, .node = choose_node(c, CHOICE_REPEAT_NODE, 0)};
+    struct action read = {.type = ACTION_READ,
+                          .node = choose_fault_target(c, CHOICE_REPEAT_NODE, 0)};
     read.u.request.command = command_of(number, client->number);
     if (!cluster_listens(c, read.node)) return;
     cluster_cover(c, COVERAGE_READ_REPEATED);
@@ -181,7 +182,7 @@ void fault_tick(struct cluster *c) {
     }
     if (disturb_tcp(c)) return;
     fault_move_wall(c);
-    heal(c);
+    heal_partition(c);
     partition(c);
     reset(c);
     isolation_tick(c);

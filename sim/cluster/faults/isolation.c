@@ -27,7 +27,7 @@ static void begin(struct cluster *c, node_id id, node_id leader) {
     operator_plan_change(c, leader, id);
 }
 
-static void choose_node(struct cluster *c) {
+static void choose_isolated_node(struct cluster *c) {
     node_id id = (node_id)choice_take(c->choices, CHOICE_ISOLATION, 0, cluster_count(c) + 1);
     node_id leader = id != 0 ? leader_presumed(c, cluster_ids(c)) : 0;
     if (leader == 0 || cluster_count(c) == 1) return;
@@ -48,7 +48,7 @@ static void spoil_file(struct cluster *c, node_id isolated) {
 void isolation_tick(struct cluster *c) {
     node_id id = c->isolation.node;
     if (id == 0) {
-        choose_node(c);
+        choose_isolated_node(c);
     } else if (c->clock_us >= c->isolation.until_us) {
         c->isolation.node = 0;
         action_perform(c, &(struct action){.type = ACTION_HEAL});

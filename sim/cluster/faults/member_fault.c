@@ -39,7 +39,7 @@ static void restart(struct cluster *c, node_id *id) {
     *id = 0;
 }
 
-static void bring_back(struct cluster *c, struct member_fault *f) {
+static void bring_back_member(struct cluster *c, struct member_fault *f) {
     if (f->is_away) restart(c, &f->away);
     restart(c, &f->deposed);
     f->away = 0;
@@ -50,7 +50,7 @@ static void bring_back(struct cluster *c, struct member_fault *f) {
 static void keep_away(struct cluster *c, struct member_fault *f) {
     enum { PATIENCE_ELECTIONS = 4 };
     const enum replacement_step first = f->misses_leave ? REPLACEMENT_NONE : REPLACEMENT_LEFT;
-    if (f->is_away && c->clock_us >= f->due_us) bring_back(c, f);
+    if (f->is_away && c->clock_us >= f->due_us) bring_back_member(c, f);
     if (f->is_away || f->away == 0 || c->kv->replacement.step < first) return;
     fault_stop(c, f->away);
     f->is_away = true;
@@ -101,7 +101,7 @@ void fault_continue_replacement(struct cluster *c) {
     if (c->kv->replacement.step < REPLACEMENT_JOINED) {
         keep_away(c, f);
     } else if (f->is_over || !favour_new_member(c, f, c->kv->replaced)) {
-        bring_back(c, f);
+        bring_back_member(c, f);
         f->is_over = true;
         return;
     }

@@ -65,8 +65,8 @@ static void handle_read(struct cluster *c, node_id id) {
  * pending on a hung disk, later writes pile up, and a crash may keep them without it. A node that
  * crashes at once may restart with a much longer log than its peers. */
 static void handle_snapshot(struct cluster *c, node_id id) {
-    enum { NO_FAULT, HANG, CRASH, KIND_COUNT };
-    uint32_t fault = choice_take(c->choices, CHOICE_SNAPSHOT_FAULT, id, KIND_COUNT);
+    enum { NO_FAULT, HANG, CRASH, MOMENT_KIND_COUNT };
+    uint32_t fault = choice_take(c->choices, CHOICE_SNAPSHOT_FAULT, id, MOMENT_KIND_COUNT);
     if (fault == CRASH) fault_crash(c, id);
     if (fault != HANG) return;
     fault_hang(c, id);

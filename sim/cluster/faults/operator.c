@@ -112,13 +112,13 @@ static void choose_change(struct cluster *c, node_id leader) {
 }
 
 void operator_plan_change(struct cluster *c, node_id leader, node_id id) {
-    enum { KIND_COUNT = 4 };
-    static const enum change_kind of_voter[KIND_COUNT] = {CHANGE_NONE, CHANGE_LEARNER,
-                                                          CHANGE_REMOVE, CHANGE_MOVE};
-    static const enum change_kind of_other[KIND_COUNT] = {CHANGE_NONE, CHANGE_LEARNER, CHANGE_VOTER,
-                                                          CHANGE_VOTER_JOINT};
+    enum { PLANNED_KIND_COUNT = 4 };
+    static const enum change_kind of_voter[PLANNED_KIND_COUNT] = {CHANGE_NONE, CHANGE_LEARNER,
+                                                                  CHANGE_REMOVE, CHANGE_MOVE};
+    static const enum change_kind of_other[PLANNED_KIND_COUNT] = {CHANGE_NONE, CHANGE_LEARNER,
+                                                                  CHANGE_VOTER, CHANGE_VOTER_JOINT};
     if (!operator_exists(c) || !may_change(c)) return;
-    uint32_t chosen = choice_take(c->choices, CHOICE_ISOLATION_CHANGE, id, KIND_COUNT);
+    uint32_t chosen = choice_take(c->choices, CHOICE_ISOLATION_CHANGE, id, PLANNED_KIND_COUNT);
     struct node_members m = cluster_members(c, leader);
     enum change_kind kind = (node_set_has(m.voters, id) ? of_voter : of_other)[chosen];
     if (kind == CHANGE_NONE) return;
@@ -132,7 +132,7 @@ void operator_plan_change(struct cluster *c, node_id leader, node_id id) {
 static void request_change(struct cluster *c, node_id leader) {
     if (c->operator.tries == 0) choose_change(c, leader);
     c->operator.request.node = leader;
-    if (c->operator.tries> 0 && !is_allowed(c, &c->operator.request)) c->operator.tries = 0;
+    if (c->operator.tries > 0 && !is_allowed(c, &c->operator.request)) c->operator.tries = 0;
     if (c->operator.tries == 0) return;
     if (action_perform(c, &c->operator.request) == ACTION_OK && c->effects.refused) {
         cluster_cover(c, COVERAGE_CHANGE_REFUSED);
@@ -228,7 +228,7 @@ bool operator_exists(const struct cluster *c) {
 void operator_tick(struct cluster *c) {
     assert(!c->is_liveness_phase);
     if (c->isolation.node != 0) {
-        node_id leader = c->operator.tries> 0 ? choose_leader(c) : 0;
+        node_id leader = c->operator.tries > 0 ? choose_leader(c) : 0;
         if (leader != 0) request_change(c, leader);
         return;
     }

@@ -106,7 +106,7 @@ bool transport_duplicate(struct cluster *c, uint32_t slot) {
     return true;
 }
 
-static void duplicate(struct cluster *c, uint32_t slot) {
+static void duplicate_packet(struct cluster *c, uint32_t slot) {
     if (!transport_duplicate(c, slot)) return;
     note_side_action(c, ACTION_DUPLICATE, slot);
     cluster_cover(c, COVERAGE_DUPLICATE);
@@ -131,7 +131,7 @@ static void leave(struct cluster *c, uint32_t slot) {
     }
     schedule_arrival(c, slot);
     if (transport_is_ordered(c, p)) return;
-    if (choice_take(c->choices, CHOICE_DUPLICATE, link, 2) != 0) duplicate(c, slot);
+    if (choice_take(c->choices, CHOICE_DUPLICATE, link, 2) != 0) duplicate_packet(c, slot);
 }
 
 /* ---- stamps ---- */
@@ -291,7 +291,7 @@ static uint32_t find_oldest(const struct cluster *c, node_id source, node_id tar
 
 /* Connections to `target` break: all that is in flight is lost. `source` 0: those of all nodes. The
  * oldest packet goes first, so that a recording can name each one without a number. */
-static void disconnect(struct cluster *c, node_id source, node_id target) {
+static void disconnect_pair(struct cluster *c, node_id source, node_id target) {
     if (c->config.links != LINKS_TCP && node_facts(c->impl)->is_segment == NULL) return;
     for (uint32_t oldest; (oldest = find_oldest(c, source, target)) < c->queue.count;) {
         uint32_t slot = queue_take(&c->queue, oldest).item;
@@ -301,7 +301,7 @@ static void disconnect(struct cluster *c, node_id source, node_id target) {
     }
 }
 
-void transport_connect(struct cluster *c, node_id id) { disconnect(c, 0, id); }
+void transport_connect(struct cluster *c, node_id id) { disconnect_pair(c, 0, id); }
 
 bool transport_arrive(struct cluster *c, uint32_t slot, struct node_event *out) {
     struct packet *p = network_packet(&c->network, slot);
@@ -309,7 +309,7 @@ bool transport_arrive(struct cluster *c, uint32_t slot, struct node_event *out) 
     if (!is_alive || network_is_cut(&c->network, p->source, p->target)) {
         cluster_cover(c, is_alive ? COVERAGE_DROP_CUT : COVERAGE_DROP_DEAD);
         p->order = 0; /* It is not in flight any more: packets behind it move up. */
-        disconnect(c, p->source, p->target);
+        disconnect_pair(c, p->source, p->target);
         return false;
     }
     if (connection_is_watched(c, p->target)) connection_receive(c, p->target, p->source);

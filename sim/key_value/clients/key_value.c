@@ -14,7 +14,7 @@
 #include "kv_operator.h"
 #include "kv_stall.h"
 
-static bool is_done(const struct cluster *c, uint32_t number) {
+static bool is_key_value_done(const struct cluster *c, uint32_t number) {
     return c->clients[number].has_written &&
            (!goal_has_final_requests(&c->goal) || kv_final_writes_are_done(c));
 }
@@ -34,11 +34,11 @@ static bool must_back_off(struct cluster *c) {
 
 /* Slow final reads are accompanied by a few puts, because a new leader
  * may need an entry of its term (5.4.2, D 6.4). */
-static bool next_request(struct cluster *c, uint32_t number, bool may_ask) {
+static bool next_key_value_request(struct cluster *c, uint32_t number, bool may_ask) {
     enum { PATIENCES = 3 };
     if (kv_maintenance_is_running(c)) return kv_maintenance_next(c);
     if (kv_operator_next(c)) return true;
-    if (!may_ask || is_done(c, number)) return false;
+    if (!may_ask || is_key_value_done(c, number)) return false;
     if (c->clients[0].has_written) {
         const uint64_t written_us = kv_at(&c->kv_history, c->kv->last_write)->ended.at_us;
         if (kv_audit_unfinished(c) == 0) return kv_final_writes_next(c);
@@ -77,21 +77,21 @@ static void hear_reply(struct cluster *c, const struct fact *fact) {
     if (goal_has_final_requests(&c->goal)) kv_audit_begin(c, fact->u.operation);
 }
 
-static void send(struct cluster *c, enum action_type type, node_id id) {
+static void send_key_value(struct cluster *c, enum action_type type, node_id id) {
     c->clients[0].number++;
     if (id != 0) kv_contention_send(c, type == ACTION_READ ? KV_GET : KV_PUT, id);
 }
 
-static void hear(struct cluster *c) {
+static void hear_key_value(struct cluster *c) {
     for (uint32_t i = 0; i < c->record.fact_count; i++)
         if (c->record.facts[i].type == FACT_KV) hear_reply(c, &c->record.facts[i]);
 }
 
-static void begin_final_requests(struct cluster *c) {
+static void begin_final_key_value(struct cluster *c) {
     c->kv_history.final_put = 0;
     c->kv->audit = (struct kv_audit){.last_before = c->kv_history.last};
 }
 
-const struct workload key_value_workload = {next_request,           send,    hear,
-                                            begin_final_requests,   is_done, kv_stall_describe,
-                                            .shows_progress = false};
+const struct workload key_value_workload = {
+    next_key_value_request, send_key_value,    hear_key_value,         begin_final_key_value,
+    is_key_value_done,      kv_stall_describe, .shows_progress = false};

@@ -96,7 +96,7 @@ static void compare_copy(struct cluster *c, struct audit_node *n, const struct k
     kv_lane_retry(c, &n->lane);
 }
 
-static void hear(struct cluster *c, struct audit_node *n) {
+static void hear_audit(struct cluster *c, struct audit_node *n) {
     const struct kv_operation *o = kv_at(&c->kv_history, n->lane.request);
     if (n->step == AUDIT_LOCAL) {
         compare_copy(c, n, o);
@@ -142,7 +142,7 @@ static bool send_watch(struct cluster *c, node_id id, struct audit_node *n) {
 static bool advance(struct cluster *c, node_id id, struct audit_node *n) {
     if (n->lane.request != 0) {
         if (kv_lane_waits(c, &n->lane)) return false;
-        hear(c, n);
+        hear_audit(c, n);
     }
     if (n->step == AUDIT_REFERENCE && has_reference(c, n)) {
         if (node_has_kv(c->impl, KV_LOCAL_GET)) n->step = AUDIT_LOCAL;

@@ -27,7 +27,7 @@ static bool is_overloaded(const struct cluster *c, node_id id) {
     return pending >= PENDING_MAX || cluster_backlog(c, id) > PENDING_MAX;
 }
 
-static bool send(struct cluster *c, node_id id, struct kv_request r) {
+static bool send_contending(struct cluster *c, node_id id, struct kv_request r) {
     if (!cluster_listens(c, id) || is_overloaded(c, id)) return false;
     if (kv_sets_value(r.type)) r.value = c->kv_history.value_max + 1;
     return action_perform(c, &(struct action){.type = ACTION_KV, .node = id, .u.kv = r}) ==
@@ -71,7 +71,8 @@ static bool put_new_key(struct cluster *c, node_id id) {
     const kv_id last = kv_names(h, c->kv->contention.new_key).last_request;
     if (last == 0 || kv_at(h, last)->type != KV_PUT || kv_at(h, last)->result != KV_REFUSED)
         c->kv->contention.new_key = h->key_max + 1;
-    return send(c, id, (struct kv_request){.type = KV_PUT, .key = c->kv->contention.new_key});
+    return send_contending(c, id,
+                           (struct kv_request){.type = KV_PUT, .key = c->kv->contention.new_key});
 }
 
 const char *kv_contention_call_name(const struct cluster *c, uint32_t number) {
@@ -84,7 +85,7 @@ const char *kv_contention_call_name(const struct cluster *c, uint32_t number) {
 static bool chooses_call(struct cluster *c, node_id id) {
     const uint32_t chosen = choose(c, CHOICE_KV_CALL, node_facts(c->impl)->kv_call_count + 1);
     const char *name = chosen != 0 ? kv_contention_call_name(c, chosen - 1) : NULL;
-    if (name == NULL || !send(c, id, (struct kv_request){.type = KV_CALL, .name = name}))
+    if (name == NULL || !send_contending(c, id, (struct kv_request){.type = KV_CALL, .name = name}))
         return false;
     if (strcmp(name, KV_CHECKSUM) == 0 && kv_checksums_exist(c))
         kv_checksums_begin(c, cluster_voters(c) & ~node_bit(id));
@@ -104,7 +105,8 @@ void kv_contention_send(struct cluster *c, enum kv_type type, node_id id) {
         key = c->kv_history.key_max;
     }
     uint32_t *used = c->is_liveness_phase ? &w->final_key : key != 0 ? &key : &w->keys[w->slot];
-    send(c, id, (struct kv_request){.type = (uint8_t)type, .key = use_key(c, used, false)});
+    send_contending(c, id,
+                    (struct kv_request){.type = (uint8_t)type, .key = use_key(c, used, false)});
 }
 
 /* ---- watches ---- */
@@ -116,12 +118,13 @@ static bool begin_watch(struct cluster *c, struct kv_watcher *w, node_id id, int
                                  .key = c->kv_history.watch_max + 1,
                                  .start = start,
                                  .is_relative = is_relative};
-    if (!send(c, id, r)) return false;
+    if (!send_contending(c, id, r)) return false;
     w->watch = r.key;
     return true;
 }
 
-static const struct kv_operation *watch_of(const struct cluster *c, const struct kv_watcher *w) {
+static const struct kv_operation *contending_watch(const struct cluster *c,
+                                                   const struct kv_watcher *w) {
     return kv_at(&c->kv_history, kv_names(&c->kv_history, w->watch).watch);
 }
 
@@ -151,8 +154,8 @@ static bool change_watch(struct cluster *c, node_id id) {
         if (start >= FROM_NOW) return begin_watch(c, w, id, start == FROM_FIRST, false);
         return begin_watch(c, w, id, start, true);
     }
-    if (!send(c, (node_id)watch_of(c, w)->node,
-              (struct kv_request){.type = KV_CANCEL, .key = w->watch}))
+    if (!send_contending(c, (node_id)contending_watch(c, w)->node,
+                         (struct kv_request){.type = KV_CANCEL, .key = w->watch}))
         return false;
     if (choose(c, CHOICE_KV_START, 2) != 0) *w = (struct kv_watcher){0};
     return true;
@@ -188,9 +191,9 @@ static void ask_awaited_voter(struct cluster *c) {
     node_id id = (node_id)kv_at(&c->kv_history, c->kv_history.last)->node;
     do id = (node_id)(id % cluster_count(c) + 1);
     while (!node_set_has(c->setup_awaits, id));
-    send(c, id,
-         (struct kv_request){.type = (uint8_t)type_of(c, LOCAL),
-                             .key = kv_at(&c->kv_history, c->kv->first_write)->key});
+    send_contending(c, id,
+                    (struct kv_request){.type = (uint8_t)type_of(c, LOCAL),
+                                        .key = kv_at(&c->kv_history, c->kv->first_write)->key});
 }
 
 /* A stall of the server would leave so many writes open that the clients must give up their key. */
@@ -213,7 +216,7 @@ static bool contend(struct cluster *c, node_id id) {
     if (r.type == KV_WATCH) return change_watch(c, id);
     if (r.type == KV_CAS && kind != CREATE)
         r.expected = seen_value(&c->kv_history, r.key, kind == OLD_SWAP);
-    return send(c, id, r) && choose(c, CHOICE_KV_RIVAL, 2) != 0;
+    return send_contending(c, id, r) && choose(c, CHOICE_KV_RIVAL, 2) != 0;
 }
 
 bool kv_contention_next(struct cluster *c, node_id leader) {
@@ -235,7 +238,8 @@ bool kv_contention_next(struct cluster *c, node_id leader) {
     if (chooses_call(c, id)) return c->kv->checksums.due != 0;
     struct kv_watcher *ended = NULL;
     for (struct kv_watcher *watcher = w->watchers; watcher < w->watchers + KV_WATCHERS; watcher++)
-        if (watcher->watch != 0 && watch_of(c, watcher)->result != KV_PENDING) ended = watcher;
+        if (watcher->watch != 0 && contending_watch(c, watcher)->result != KV_PENDING)
+            ended = watcher;
     const bool has_rival =
         ended != NULL && w->rivals == 0 ? resume_watch(c, ended, id) : contend(c, id);
     w->rivals = has_rival && w->rivals <= c->config.clients ? w->rivals + 1 : 0;

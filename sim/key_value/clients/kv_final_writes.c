@@ -28,7 +28,7 @@ static uint32_t next_old_key(const struct cluster *c, struct kv_final_writes *w)
     return key;
 }
 
-static void advance(const struct cluster *c, struct kv_final_writes *w) {
+static void advance_final_writes(const struct cluster *c, struct kv_final_writes *w) {
     bool has_item = false;
     if (w->step == FINAL_REWRITE) {
         w->item = next_old_key(c, w);
@@ -41,7 +41,7 @@ static void advance(const struct cluster *c, struct kv_final_writes *w) {
     w->item = w->step == FINAL_NODE_PUT ? 1 : 0;
     if (w->step == FINAL_REWRITE) {
         w->item = c->kv->audit.key_max + 1;
-        advance(c, w);
+        advance_final_writes(c, w);
     }
 }
 
@@ -64,8 +64,8 @@ static bool applies(const struct cluster *c, const struct kv_final_writes *w) {
 }
 
 /* Continues with the next item, or the next step. */
-static void finish(struct cluster *c, struct kv_final_writes *w) {
-    do advance(c, w);
+static void finish_final_writes(struct cluster *c, struct kv_final_writes *w) {
+    do advance_final_writes(c, w);
     while (!applies(c, w));
     w->lane = (struct kv_lane){0};
     w->last_before = c->kv_history.last;
@@ -105,7 +105,7 @@ static void await_report(struct cluster *c, struct kv_final_writes *w) {
     kv_id report = kv_names(h, w->watch).last_report;
     while (report != 0 && kv_at(h, report)->value != put->value)
         report = kv_at(h, report)->previous;
-    if (report != 0) finish(c, w);
+    if (report != 0) finish_final_writes(c, w);
     else if (watch_of(c, w)->result != KV_PENDING) replace_ended_watch(c, w);
     else if (kv_history_next_revision(h, w->watch) > put->revision ||
              c->clock_us > put->ended.at_us + c->config.election_us_max + w->setup_us)
@@ -124,7 +124,7 @@ static uint32_t find_open_watch(const struct kv_history *h, node_id id) {
 }
 
 /* A store may limit the number of watches, so the clients cancel their others once a watch has failed. */
-static bool send_watch(struct cluster *c, struct kv_final_writes *w) {
+static bool send_final_watch(struct cluster *c, struct kv_final_writes *w) {
     const struct kv_history *h = &c->kv_history;
     if (w->watcher != 0) kv_lane_find_listener(c, &w->watcher);
     const node_id id = w->watcher != 0 ? w->watcher : c->kv->audit.reader;
@@ -173,15 +173,15 @@ static void hear_failed_call(struct cluster *c, struct kv_final_writes *w) {
              : o->note[0] != 0       ? o->note
                                      : kv_result_names[o->result]);
     result_counts_note(&c->results, RESULT_FINAL_CALL, error);
-    finish(c, w);
+    finish_final_writes(c, w);
 }
 
-static void hear(struct cluster *c, struct kv_final_writes *w) {
+static void hear_final(struct cluster *c, struct kv_final_writes *w) {
     const bool has_passed = w->step >= FINAL_CALL
                                 ? has_any_attempt_passed(c, w)
                                 : kv_at(&c->kv_history, w->lane.request)->result == KV_OK;
     if (has_passed && w->step == FINAL_WATCHED_PUT) w->watched_put = w->lane.request;
-    if (has_passed) finish(c, w);
+    if (has_passed) finish_final_writes(c, w);
     else if (w->step == FINAL_CALL) hear_failed_call(c, w);
     else if (w->step == FINAL_NODE_PUT) kv_lane_retry(c, &w->lane);
     else kv_lane_move_on(c, &w->lane, &c->kv->audit.reader);
@@ -201,7 +201,7 @@ static bool compare_replicas(struct cluster *c, struct kv_final_writes *w) {
             if (kv_checksums_exist(c))
                 result_counts_note(&c->results, "comparison of checksums",
                                    is_compared ? NULL : "the nodes have returned no common index");
-            finish(c, w);
+            finish_final_writes(c, w);
             return false;
         }
     }
@@ -211,10 +211,10 @@ static bool compare_replicas(struct cluster *c, struct kv_final_writes *w) {
     return kv_checksums_next(c);
 }
 
-static bool send(struct cluster *c, struct kv_final_writes *w) {
+static bool send_final(struct cluster *c, struct kv_final_writes *w) {
     const struct kv_history *h = &c->kv_history;
     kv_lane_find_listener(c, &c->kv->audit.reader);
-    if (w->step == FINAL_WATCH) return send_watch(c, w);
+    if (w->step == FINAL_WATCH) return send_final_watch(c, w);
     if (w->step == FINAL_OLD_CHECKSUMS || w->step == FINAL_CHECKSUMS) return compare_replicas(c, w);
     struct kv_request r = {.type = KV_PUT, .key = h->key_max + 1, .value = h->value_max + 1};
     if (w->step == FINAL_REWRITE) r.key = w->item;
@@ -232,14 +232,14 @@ bool kv_final_writes_next(struct cluster *c) {
     struct kv_final_writes *w = &c->kv->audit.writes;
     if (w->step == FINAL_NOT_BEGUN) {
         kv_maintenance_count_read(c);
-        finish(c, w);
+        finish_final_writes(c, w);
     }
     if (w->lane.request != 0 && kv_lane_waits(c, &w->lane)) return false;
-    if (w->lane.request != 0) hear(c, w);
+    if (w->lane.request != 0) hear_final(c, w);
     if (w->step == FINAL_WATCHED_PUT && watch_of(c, w)->result != KV_PENDING)
         replace_ended_watch(c, w);
     if (w->step == FINAL_REPORT) await_report(c, w);
     if (w->step == FINAL_REPORT || w->step == FINAL_DONE || c->clock_us < w->lane.resume_us)
         return false;
-    return send(c, w);
+    return send_final(c, w);
 }

@@ -31,7 +31,7 @@ static void back_off(struct cluster *c, struct kv_lane *lane, uint64_t longest_u
     lane->resume_us = c->clock_us + lane->pause_us;
 }
 
-static node_id after(const struct cluster *c, node_id id) {
+static node_id lane_time_after(const struct cluster *c, node_id id) {
     return (node_id)(id % cluster_count(c) + 1);
 }
 
@@ -42,10 +42,11 @@ void kv_lane_retry(struct cluster *c, struct kv_lane *lane) {
 /* Only one node may serve the request, and it may refuse some at random. So the pauses let it be asked once in
  * each election timeout, however large the cluster is. */
 void kv_lane_move_on(struct cluster *c, struct kv_lane *lane, node_id *id) {
-    *id = after(c, *id);
+    *id = lane_time_after(c, *id);
     back_off(c, lane, c->config.election_us_max / cluster_count(c));
 }
 
 void kv_lane_find_listener(const struct cluster *c, node_id *id) {
-    for (uint32_t i = 0; i < cluster_count(c) && !cluster_listens(c, *id); i++) *id = after(c, *id);
+    for (uint32_t i = 0; i < cluster_count(c) && !cluster_listens(c, *id); i++)
+        *id = lane_time_after(c, *id);
 }

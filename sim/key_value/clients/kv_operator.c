@@ -19,8 +19,8 @@ static bool has_lasted(const struct cluster *c, uint64_t from_us, uint32_t elect
 }
 
 /* Only the leader may accept the request, even if it is the one that leaves. */
-static bool ask(struct cluster *c, const char *name, node_id member,
-                const struct kv_operation *last) {
+static bool ask_operator(struct cluster *c, const char *name, node_id member,
+                         const struct kv_operation *last) {
     if (last != NULL &&
         c->clock_us < last->ended.at_us + c->config.election_us_max / cluster_count(c))
         return false;
@@ -34,7 +34,7 @@ static bool ask(struct cluster *c, const char *name, node_id member,
 
 /* Only the end of its node ends a request that a client never answers. */
 static bool remove_member(struct cluster *c, node_id id, const struct kv_operation *last) {
-    if (last == NULL || last->result != KV_PENDING) return ask(c, KV_LEAVE, id, last);
+    if (last == NULL || last->result != KV_PENDING) return ask_operator(c, KV_LEAVE, id, last);
     return has_lasted(c, last->begun.at_us, KV_LANE_ELECTIONS) &&
            perform(c, ACTION_CRASH, (node_id)last->node);
 }
@@ -50,16 +50,16 @@ static bool wipe_member(struct cluster *c, node_id id) {
 static bool add_member(struct cluster *c, const struct kv_replacement *r,
                        const struct kv_operation *last) {
     enum { REPEAT_ELECTIONS = 16 };
-    if (last == NULL) return ask(c, KV_JOIN, r->node, NULL);
+    if (last == NULL) return ask_operator(c, KV_JOIN, r->node, NULL);
     const bool is_pending = last->result == KV_PENDING;
     if (node_set_has(c->gone, r->node) && (!is_pending || has_lasted(c, last->begun.at_us, 1)))
         return perform(c, ACTION_RESTART, r->node);
     if (r->step == REPLACEMENT_WIPED)
         return (!is_pending || has_lasted(c, last->begun.at_us, KV_LANE_ELECTIONS)) &&
-               ask(c, KV_JOIN, r->node, last);
+               ask_operator(c, KV_JOIN, r->node, last);
     return r->has_open_leave && c->is_liveness_phase &&
            has_lasted(c, last->begun.at_us, last->result == KV_OK ? REPEAT_ELECTIONS : 1) &&
-           ask(c, KV_JOIN, r->node, last);
+           ask_operator(c, KV_JOIN, r->node, last);
 }
 
 bool kv_operator_next(struct cluster *c) {

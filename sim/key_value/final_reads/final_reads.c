@@ -16,7 +16,7 @@
 /* A server may need a dozen timeouts to restart and to connect. The limit of events ends a storm. */
 enum { ROUNDS_MAX = 40, NODE_EVENTS_MAX = 20000 };
 
-struct reader {
+struct final_reader {
     struct cluster *c;
     struct checks *checks; /* NULL while it asks for checksums, because the violation stands. */
     uint32_t key;
@@ -28,25 +28,26 @@ struct reader {
     struct final_gets gets;
 };
 
-static bool has_ended(const struct reader *r) {
+static bool has_reader_ended(const struct final_reader *r) {
     if (r->c->events >= r->events_max) return true;
     return r->checks != NULL &&
            (checks_violation(r->checks) != NULL || checks_undecided(r->checks) != NULL);
 }
 
-static void observe(struct reader *r) {
+static void observe_for_reader(struct final_reader *r) {
     if (r->checks != NULL) checks_observe(r->checks, r->c, &r->c->record);
 }
 
-static void perform(struct reader *r, struct action a) {
-    if (has_ended(r)) return;
+static void perform_for_reader(struct final_reader *r, struct action a) {
+    if (has_reader_ended(r)) return;
     a.at_us = r->c->clock_us;
     cluster_perform(r->c, &a);
-    observe(r);
+    observe_for_reader(r);
 }
 
-static void send(struct reader *r, node_id id, struct kv_request request) {
-    if (cluster_listens(r->c, id)) perform(r, (struct action){ACTION_KV, id, .u.kv = request});
+static void send(struct final_reader *r, node_id id, struct kv_request request) {
+    if (cluster_listens(r->c, id))
+        perform_for_reader(r, (struct action){ACTION_KV, id, .u.kv = request});
 }
 
 /* A scenario in manual mode has the actions of its seed, but neither its queue nor its latencies. The reads
@@ -62,21 +63,21 @@ static void reschedule(struct cluster *c) {
     cluster_release(c, c->choices);
 }
 
-static void end_faults(struct reader *r) {
+static void end_faults(struct final_reader *r) {
     struct cluster *c = r->c;
-    perform(r, (struct action){.type = ACTION_END_FAULTS});
+    perform_for_reader(r, (struct action){.type = ACTION_END_FAULTS});
     FOR_EACH_NODE (id, r->members)
         if (c->processes[id].is_alive && c->processes[id].is_syncing)
             schedule_again(c, id, EVENT_SYNC, c->config.sync_us_min);
 }
 
 /* The store may lose a marker too, so new ones follow until some node is current. */
-static void begin_round(struct reader *r) {
+static void begin_round(struct final_reader *r) {
     const struct kv_history *h = &r->c->kv_history;
     FOR_EACH_NODE (id, r->members) {
         const struct kv_request put = {KV_PUT, .key = h->key_max + 1, .value = h->value_max + 1};
         if (!r->c->processes[id].is_alive)
-            perform(r, (struct action){.type = ACTION_RESTART, .node = id});
+            perform_for_reader(r, (struct action){.type = ACTION_RESTART, .node = id});
         if (r->current == 0) send(r, id, put);
         const uint32_t key = node_set_has(r->current, id) ? r->key : r->marker;
         if (key != 0 && r->gets.current[id] == 0)
@@ -84,20 +85,20 @@ static void begin_round(struct reader *r) {
     }
 }
 
-static void pass_timeout(struct reader *r) {
+static void pass_timeout(struct final_reader *r) {
     static const enum event_type stopped[] = {EVENT_CLIENT, EVENT_OPERATOR, EVENT_FAULT};
     struct cluster *c = r->c;
-    for (const uint64_t until_us = c->clock_us + c->config.election_us_max; !has_ended(r);) {
+    for (const uint64_t until_us = c->clock_us + c->config.election_us_max; !has_reader_ended(r);) {
         for (size_t i = 0; i < sizeof stopped / sizeof stopped[0]; i++)
             while (queue_remove(&c->queue, event_key(stopped[i], 0))) continue;
         if (!cluster_run(c, until_us)) return;
-        observe(r);
+        observe_for_reader(r);
     }
 }
 
 /* Returns true if a current node has served the key, and no other node is about to. A follower need not
  * serve gets, so only a node whose last request is pending or has succeeded is awaited. */
-static bool end_round(struct reader *r) {
+static bool end_round(struct final_reader *r) {
     const struct kv_history *h = &r->c->kv_history;
     node_set served = 0, awaited = 0;
     for (kv_id id = r->gets.first; id <= h->last; id++) {
@@ -122,13 +123,13 @@ static bool end_round(struct reader *r) {
 }
 
 /* The first gets may still find the missed write, before a pending one replaces it. */
-static void read_key(struct reader *r, _Atomic uint64_t *heartbeat) {
+static void read_key(struct final_reader *r, _Atomic uint64_t *heartbeat) {
     /* A liveness phase has no faults, keeps its live quorum, and may continue afterwards. */
     const bool has_faults = !r->c->is_liveness_phase;
     if (has_faults || r->c->is_manual) reschedule(r->c);
     FOR_EACH_NODE (id, r->members) send(r, id, (struct kv_request){KV_GET, .key = r->key});
     if (has_faults) end_faults(r);
-    for (int round = 0; round < ROUNDS_MAX && !has_ended(r); round++) {
+    for (int round = 0; round < ROUNDS_MAX && !has_reader_ended(r); round++) {
         begin_round(r);
         pass_timeout(r);
         if (heartbeat != NULL) atomic_fetch_add_explicit(heartbeat, 1, memory_order_relaxed);
@@ -145,7 +146,7 @@ static uint64_t find_tied_index(const struct cluster *c, const struct violation 
     return kv_checksums_find_odd(&c->kv_history, index).id == 0 ? index : 0;
 }
 
-static void break_tie(struct reader *r, uint64_t index, _Atomic uint64_t *heartbeat) {
+static void break_tie(struct final_reader *r, uint64_t index, _Atomic uint64_t *heartbeat) {
     enum { CHECKSUM_ROUNDS_MAX = 3 };
     const bool has_faults = !r->c->is_liveness_phase;
     if (has_faults || r->c->is_manual) reschedule(r->c);
@@ -165,12 +166,13 @@ bool final_reads_run(struct cluster *c, struct checks *checks, _Atomic uint64_t 
     const uint64_t tied_index = find_tied_index(c, checks_violation(checks));
     const uint32_t key = miss_begin_reads(checks);
     if (key == 0 && tied_index == 0) return false;
-    struct reader r = {.c = c,
-                       .checks = key != 0 ? checks : NULL,
-                       .key = key,
-                       .members = active_members_find(c, 0).named & c->reach & ~c->unrecoverable,
-                       .events_max = c->events + (uint64_t)NODE_EVENTS_MAX * cluster_count(c),
-                       .gets.first = c->kv_history.last + 1};
+    struct final_reader r = {.c = c,
+                             .checks = key != 0 ? checks : NULL,
+                             .key = key,
+                             .members =
+                                 active_members_find(c, 0).named & c->reach & ~c->unrecoverable,
+                             .events_max = c->events + (uint64_t)NODE_EVENTS_MAX * cluster_count(c),
+                             .gets.first = c->kv_history.last + 1};
     struct choices none = CHOICES_NONE, *choices = c->choices;
     struct observer *observer = c->observer;
     const struct cluster_config config = c->config;

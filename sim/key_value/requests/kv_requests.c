@@ -54,7 +54,7 @@ static void count(struct cluster *c, const struct kv_operation *o, const char *e
     if (o->type == KV_GET && o->result == KV_OK) cluster_cover(c, COVERAGE_READ_SERVED);
 }
 
-static void add_fact(struct cluster *c, node_id id, kv_id operation) {
+static void add_operation_fact(struct cluster *c, node_id id, kv_id operation) {
     record_add(c, FACT_KV, id)->u.operation = operation;
     c->record.has_answers = true;
 }
@@ -63,7 +63,7 @@ void kv_requests_reply(struct cluster *c, node_id id, kv_id request, const struc
     if (!is_pending_at(c, id, request)) return;
     kv_history_end(&c->kv_history, request, r, in_step(c));
     const struct kv_operation *o = kv_at(&c->kv_history, request);
-    add_fact(c, id, request);
+    add_operation_fact(c, id, request);
     count(c, o, r->note);
     replacement_end_request(c, request);
     if (o->result == KV_OK && o->value != KV_ABSENT) c->setup_awaits &= ~node_bit(id);
@@ -76,7 +76,7 @@ void kv_requests_reply(struct cluster *c, node_id id, kv_id request, const struc
 void kv_requests_report(struct cluster *c, node_id id, kv_id request, const struct kv_reply *r) {
     if (!is_pending_at(c, id, request) || kv_history_is_full(&c->kv_history)) return;
     const kv_id report = kv_history_report(&c->kv_history, request, r, in_step(c));
-    if (report != 0) add_fact(c, id, report);
+    if (report != 0) add_operation_fact(c, id, report);
     if (r->key != 0) result_counts_note(&c->results, kv_type_names[KV_WATCH], NULL);
 }
 

@@ -7,7 +7,7 @@
 #include "cluster/workload/client.h"
 #include "key_value/clients/kv_stall.h"
 
-static void cite(struct checks *k, kv_id id) {
+static void cite_operation(struct checks *k, kv_id id) {
     const struct kv_operation *o = kv_at(&k->cluster->kv_history, id);
     const bool has_ended = o->result != KV_PENDING;
     char line[EVIDENCE_TEXT_SIZE];
@@ -27,7 +27,7 @@ static void cite_in_order(struct checks *k, const kv_id *ids, uint32_t count) {
         for (uint32_t i = 0; i < count; i++)
             if (ids[i] > last && ids[i] < next) next = ids[i];
         if (next == UINT32_MAX) return;
-        cite(k, last = next);
+        cite_operation(k, last = next);
     }
 }
 

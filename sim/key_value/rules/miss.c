@@ -7,7 +7,7 @@ bool miss_ignores_stale_reads(const struct checks *k) {
     return ignored_covers(&k->found.ignored, MESSAGE_KV_NOT_LINEARIZABLE, VARIANT_ANOMALY_STALE);
 }
 
-static void report(struct checks *k) {
+static void report_miss(struct checks *k) {
     k->miss.state = MISS_REPORTED;
     kv_report_verdict(k, &k->miss.verdict);
 }
@@ -21,7 +21,7 @@ void miss_observe(struct checks *k, const struct kv_verdict *verdict) {
     if (k->miss.state == MISS_REPORTED) return; /* The first miss of a step is reported. */
     if (!miss_ignores_stale_reads(k)) {
         k->miss.verdict = *verdict;
-        report(k);
+        report_miss(k);
         return;
     }
     k->found.has_ignored_harm = true;
@@ -32,12 +32,12 @@ void miss_observe(struct checks *k, const struct kv_verdict *verdict) {
     k->miss.verdict = *verdict;
     k->miss.state = MISS_IGNORED;
     if (h->final_put != 0 && read > h->final_put && k->cluster->goal.stage != GOAL_REACHED)
-        report(k);
+        report_miss(k);
 }
 
 void miss_report_ignored(struct checks *k) {
     if (k->miss.state != MISS_IGNORED) return;
-    report(k);
+    report_miss(k);
     findings_settle(&k->found);
 }
 
@@ -53,7 +53,8 @@ uint32_t miss_begin_reads(struct checks *k) {
 
 /* A loss outranks a stale read, because a deposed leader may show a write that the cluster has lost.
  * `get` receives the one that has decided, or else any current one. */
-static enum variant_id select_variant(struct checks *k, const struct final_gets *gets, kv_id *get) {
+static enum variant_id select_miss_variant(struct checks *k, const struct final_gets *gets,
+                                           kv_id *get) {
     const struct kv_history *h = &k->cluster->kv_history;
     const kv_id read = k->miss.verdict.cited[0];
     FOR_EACH_NODE (id, cluster_ids(k->cluster)) {
@@ -76,7 +77,7 @@ void miss_end_reads(struct checks *k, const struct final_gets *gets) {
     assert(k->miss.state == MISS_READING);
     k->miss.state = MISS_NONE;
     kv_id get = 0;
-    const enum variant_id variant = select_variant(k, gets, &get);
+    const enum variant_id variant = select_miss_variant(k, gets, &get);
     const bool may_be_stale =
         variant == VARIANT_ANOMALY_STALE || variant == VARIANT_ANOMALY_UNDECIDED;
     if (may_be_stale && miss_ignores_stale_reads(k)) return;

@@ -10,7 +10,7 @@ static bool read_numbered(struct reader *r, const char *what, char letter, uint6
     return reader_number(r, KV_NUMBER_MAX, what, out);
 }
 
-static bool read_nth(struct reader *r, const char *what, char letter, struct statement *s) {
+static bool read_kv_nth(struct reader *r, const char *what, char letter, struct statement *s) {
     uint64_t number = 0;
     const bool is_read = read_numbered(r, what, letter, &number);
     s->nth = (uint32_t)number;
@@ -19,7 +19,7 @@ static bool read_nth(struct reader *r, const char *what, char letter, struct sta
 
 bool argument_read_key(struct reader *r, const struct argument *a, struct statement *s) {
     (void)a;
-    return read_nth(r, "a key such as k1", 'k', s);
+    return read_kv_nth(r, "a key such as k1", 'k', s);
 }
 
 void argument_print_key(const struct scenario *scenario, const struct argument *a,
@@ -30,7 +30,7 @@ void argument_print_key(const struct scenario *scenario, const struct argument *
 
 bool argument_read_watch(struct reader *r, const struct argument *a, struct statement *s) {
     (void)a;
-    return read_nth(r, "a watch such as w1", 'w', s);
+    return read_kv_nth(r, "a watch such as w1", 'w', s);
 }
 
 void argument_print_watch(const struct scenario *scenario, const struct argument *a,

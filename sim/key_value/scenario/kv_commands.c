@@ -48,7 +48,7 @@ static const struct kv_operation *operation_at(const struct player *p, uint32_t 
 }
 
 /* Returns NULL if no recent request has that name. */
-static const struct kv_operation *find(const struct player *p, text_id name) {
+static const struct kv_operation *find_operation(const struct player *p, text_id name) {
     return operation_at(p, find_last(p, name));
 }
 
@@ -90,7 +90,7 @@ enum action_status kv_commands_send(struct player *p, const struct statement *s)
 }
 
 bool kv_commands_is_pending(const struct player *p, text_id name) {
-    const struct kv_operation *o = find(p, name);
+    const struct kv_operation *o = find_operation(p, name);
     return o != NULL && o->result == KV_PENDING;
 }
 
@@ -118,7 +118,7 @@ static node_id find_lacking(const struct player *p, const struct statement *s,
                             const struct kv_operation **write) {
     const struct cluster *c = p->simulator->cluster;
     for (uint32_t i = 0; s->node != 0 && i < statement_command_count(s); i++) {
-        *write = find(p, scenario_command(p->scenario, s, i));
+        *write = find_operation(p, scenario_command(p->scenario, s, i));
         if (!has_copy(c, s->node, *write)) return s->node;
     }
     if (s->form != FORM_CONVERGED || c->kv->last_write == 0) return 0;
@@ -144,7 +144,7 @@ static bool ask(struct player *p, node_id id, uint32_t key, uint64_t steps) {
 }
 
 /* A client has seen the value, in the reply to its put or to a read. */
-static bool is_committed(const struct kv_history *h, const struct kv_operation *write) {
+static bool is_operation_committed(const struct kv_history *h, const struct kv_operation *write) {
     FOR_EACH_OF_KEY (id, h, write->key)
         if (kv_at(h, id)->result == KV_OK && kv_at(h, id)->value == write->value) return true;
     return false;
@@ -156,11 +156,11 @@ bool kv_commands_needs_polls(const struct cluster *c, const struct statement *s)
 }
 
 /* `write` is a proposal of the condition's command, or NULL. `o` is its read if it has one, and otherwise that proposal. */
-static bool holds_for(const struct cluster *c, const struct statement *s,
-                      const struct kv_operation *write, const struct kv_operation *o) {
+static bool holds_for_operation(const struct cluster *c, const struct statement *s,
+                                const struct kv_operation *write, const struct kv_operation *o) {
     switch (s->form) {
     case FORM_APPLIED_HAS: return has_copy(c, s->node, o);
-    case FORM_COMMITTED: return is_committed(&c->kv_history, o);
+    case FORM_COMMITTED: return is_operation_committed(&c->kv_history, o);
     case FORM_READ_SERVED:
     case FORM_ACKNOWLEDGED: return o->result == KV_OK;
     case FORM_READ_PENDING: return o->result == KV_PENDING;
@@ -175,9 +175,9 @@ static bool poll_proposal(struct player *p, const struct statement *s, uint32_t 
     const struct cluster *c = p->simulator->cluster;
     const uint64_t steps = c->steps;
     const uint32_t key = operation_at(p, number)->key;
-    if (holds_for(c, s, NULL, operation_at(p, number))) return true;
+    if (holds_for_operation(c, s, NULL, operation_at(p, number))) return true;
     FOR_EACH_NODE (id, s->node != 0 ? node_bit(s->node) : cluster_voters(c)) ask(p, id, key, steps);
-    return holds_for(c, s, NULL, operation_at(p, number));
+    return holds_for_operation(c, s, NULL, operation_at(p, number));
 }
 
 /* A node that answers at once is asked for one key after the other. */
@@ -247,18 +247,19 @@ static const struct kv_operation *choose_write(const struct player *p, const str
     const uint32_t last = find_last(p, s->name);
     for (uint32_t number = last; number != 0; number = find_next(p, s, number)) {
         const struct kv_operation *write = operation_at(p, number);
-        if (holds_for(p->simulator->cluster, s, write, read != NULL ? read : write)) return write;
+        if (holds_for_operation(p->simulator->cluster, s, write, read != NULL ? read : write))
+            return write;
     }
     return operation_at(p, last);
 }
 
 bool kv_commands_holds(const struct player *p, const struct statement *s, struct text *is) {
     if (s->form == FORM_APPLIED || s->form == FORM_CONVERGED) return have_copies(p, s, is);
-    const struct kv_operation *read = s->value != 0 ? find(p, s->value) : NULL;
+    const struct kv_operation *read = s->value != 0 ? find_operation(p, s->value) : NULL;
     const struct kv_operation *write = choose_write(p, s, read), *o = s->value != 0 ? read : write;
     if (is != NULL && o == NULL) text_add(is, "no recent request has that name");
     if (o == NULL) return false;
-    const bool holds = holds_for(p->simulator->cluster, s, write, o);
+    const bool holds = holds_for_operation(p->simulator->cluster, s, write, o);
     if (is != NULL && s->form == FORM_APPLIED_HAS) describe_copy(s, o, s->node, holds, is);
     else if (is != NULL) kv_add_operation(is, o);
     return holds;

@@ -12,7 +12,7 @@ struct syntax {
     const char *prefix; /* Precedes each flag. */
 };
 
-static const struct syntax c = {".capabilities = ", " |", ",", "0", ""},
+static const struct syntax c_syntax = {".capabilities = ", " |", ",", "0", ""},
                            cpp = {"d.capabilities = ", " |", ";", "0", ""},
                            go = {"Capabilities: ", " |", ",", "0", ""},
                            rust = {"capabilities: &[", ",", "],", "", ""},
@@ -27,7 +27,7 @@ static const struct syntax *syntax_of(const char *node, enum wording wording) {
     enum node_language language =
         node_name_parse(node, &name) ? node_language_of_file(name.node) : LANGUAGE_UNKNOWN;
     switch (wording) {
-    case WORDING_C: return language == LANGUAGE_CPP ? &cpp : &c;
+    case WORDING_C: return language == LANGUAGE_CPP ? &cpp : &c_syntax;
     case WORDING_RUST: return &rust;
     case WORDING_JAVA: return &java;
     case WORDING_PIPE: return language == LANGUAGE_PYTHON ? &python : &json;

@@ -43,59 +43,59 @@ static struct mixed *enter(void *node) {
     return m;
 }
 
-static void start(void *node, const struct node_config *config, const struct disk *disk,
-                  struct node_effects *out) {
+static void mixed_start(void *node, const struct node_config *config, const struct disk *disk,
+                        struct node_effects *out) {
     struct mixed *m = node;
     m->impl = m->builds[config->build];
     enter(m)->impl->start(m->node, config, disk, out);
 }
 
-static void step(void *node, const struct node_event *event, struct node_effects *out) {
+static void mixed_step(void *node, const struct node_event *event, struct node_effects *out) {
     struct mixed *m = enter(node);
     m->impl->step(m->node, event, out);
 }
 
 /* A node that was down when its cluster was loaded has not run in this memory. */
-static void stop(void *node) {
+static void mixed_stop(void *node) {
     struct mixed *m = node;
     if (m->impl != NULL) m->impl->stop(m->node);
 }
 
-static void view(const void *node, struct node_view *out) {
+static void mixed_view(const void *node, struct node_view *out) {
     const struct mixed *m = node;
     m->impl->view(m->node, out);
 }
 
-static struct node_entry entry(const void *node, uint64_t index) {
+static struct node_entry mixed_entry(const void *node, uint64_t index) {
     const struct mixed *m = node;
     return m->impl->entry(m->node, index);
 }
 
-static enum node_verdict verdict(const void *node, uint64_t index) {
+static enum node_verdict mixed_verdict(const void *node, uint64_t index) {
     const struct mixed *m = node;
     return m->impl->verdict(m->node, index);
 }
 
-static void members(const void *node, struct node_members *out) {
+static void mixed_members(const void *node, struct node_members *out) {
     const struct mixed *m = node;
     m->impl->members(m->node, out);
 }
 
-static void image(const void *node, struct node_image *out) {
+static void mixed_image(const void *node, struct node_image *out) {
     const struct mixed *m = node;
     m->impl->image(m->node, out);
 }
 
-static struct node_progress progress(const void *node, node_id peer) {
+static struct node_progress mixed_progress(const void *node, node_id peer) {
     const struct mixed *m = node;
     return m->impl->progress(m->node, peer);
 }
 
-static bool promise(const void *bytes, size_t size, struct promise *out) {
+static bool mixed_promise(const void *bytes, size_t size, struct promise *out) {
     return sender->promise(bytes, size, out);
 }
 
-static void describe(const void *bytes, size_t size, char *text, size_t text_size) {
+static void mixed_describe(const void *bytes, size_t size, char *text, size_t text_size) {
     reader->describe(bytes, size, text, text_size);
 }
 
@@ -104,7 +104,7 @@ static void save(const void *node, struct bytes_writer *w) {
     m->impl->save(m->node, w);
 }
 
-static bool load(void *node, const struct node_config *config, struct bytes_reader *r) {
+static bool mixed_load(void *node, const struct node_config *config, struct bytes_reader *r) {
     struct mixed *m = node;
     m->impl = m->builds[config->build];
     return enter(m)->impl->load(m->node, config, r);
@@ -149,11 +149,13 @@ static void add_impl(struct node_impl *all, const struct node_impl *one) {
 
 static void forward_calls(struct node_impl *impl) {
     impl->size += sizeof(struct mixed);
-    impl->start = start, impl->step = step, impl->stop = stop, impl->view = view;
-    impl->entry = entry, impl->verdict = verdict, impl->members = members, impl->image = image;
-    impl->progress = progress, impl->promise = promise;
-    if (impl->describe != NULL) impl->describe = describe;
-    if (impl->save != NULL) impl->save = save, impl->load = load;
+    impl->start = mixed_start, impl->step = mixed_step, impl->stop = mixed_stop,
+    impl->view = mixed_view;
+    impl->entry = mixed_entry, impl->verdict = mixed_verdict, impl->members = mixed_members,
+    impl->image = mixed_image;
+    impl->progress = mixed_progress, impl->promise = mixed_promise;
+    if (impl->describe != NULL) impl->describe = mixed_describe;
+    if (impl->save != NULL) impl->save = save, impl->load = mixed_load;
 }
 
 /* Completes the mixture behind the last one, unless it is there already. */

@@ -452,8 +452,8 @@ static void begin_call(struct naive *n, struct node_effects *out) {
     node_effects_begin(out);
 }
 
-static void start(void *node, const struct node_config *config, const struct disk *disk,
-                  struct node_effects *out) {
+static void naive_start(void *node, const struct node_config *config, const struct disk *disk,
+                        struct node_effects *out) {
     struct naive *n = calloc(1, sizeof *n);
     assert(n != NULL);
     *(struct naive **)node = n;
@@ -470,7 +470,7 @@ static void start(void *node, const struct node_config *config, const struct dis
     out->timer = NODE_TIMER_ELECTION;
 }
 
-static void step(void *node, const struct node_event *event, struct node_effects *out) {
+static void naive_step(void *node, const struct node_event *event, struct node_effects *out) {
     struct naive *n = open_node(node);
     begin_call(n, out);
     switch (event->type) {
@@ -492,14 +492,14 @@ static void step(void *node, const struct node_event *event, struct node_effects
     assert(false);
 }
 
-static void stop(void *node) {
+static void naive_stop(void *node) {
     struct naive *n = open_node(node);
     free_sent(n);
     free(n->log);
     free(n);
 }
 
-static void view(const void *node, struct node_view *out) {
+static void naive_view(const void *node, struct node_view *out) {
     const struct naive *n = open_node(node);
     *out = (struct node_view){.role = n->role,
                               .vote = n->vote,
@@ -511,29 +511,29 @@ static void view(const void *node, struct node_view *out) {
                               .snapshot = n->snapshot};
 }
 
-static struct node_entry entry(const void *node, uint64_t index) {
+static struct node_entry naive_entry(const void *node, uint64_t index) {
     return item_at(open_node(node), index)->entry;
 }
 
-static enum node_verdict verdict(const void *node, uint64_t index) {
+static enum node_verdict naive_verdict(const void *node, uint64_t index) {
     (void)node, (void)index;
     return NODE_EXECUTED;
 }
 
-static void members(const void *node, struct node_members *out) {
+static void naive_members(const void *node, struct node_members *out) {
     *out = (struct node_members){.voters = open_node(node)->voters};
 }
 
-static void image(const void *node, struct node_image *out) {
+static void naive_image(const void *node, struct node_image *out) {
     *out = (struct node_image){.size = open_node(node)->size};
-    members(node, &out->members);
+    naive_members(node, &out->members);
 }
 
-static struct node_progress progress(const void *node, node_id peer) {
+static struct node_progress naive_progress(const void *node, node_id peer) {
     return open_node(node)->peers[peer];
 }
 
-static bool promise(const void *bytes, size_t size, struct promise *out) {
+static bool naive_promise(const void *bytes, size_t size, struct promise *out) {
     struct message m;
     if (!read_message(bytes, size, &m) || !is_promise(&m)) return false;
     out->type = m.kind == MESSAGE_REPLY ? PROMISE_APPEND : PROMISE_VOTE;
@@ -544,7 +544,7 @@ static bool promise(const void *bytes, size_t size, struct promise *out) {
     return m.kind == MESSAGE_VOTE || m.agreed;
 }
 
-static void describe(const void *bytes, size_t size, char *text, size_t text_size) {
+static void naive_describe(const void *bytes, size_t size, char *text, size_t text_size) {
     typedef unsigned long long ull;
     static const char *const kinds[] = {[MESSAGE_VOTE] = "vote",
                                         [MESSAGE_BALLOT] = "vote-reply",
@@ -571,15 +571,15 @@ const struct node_impl node_naive = {
     .size = sizeof(struct naive *),
     .log_max = LOG_MAX,
     .supports = NODE_HAS_NEXT | NODE_HAS_NOOP | NODE_HAS_PENDING_WRITES,
-    .start = start,
-    .step = step,
-    .stop = stop,
-    .view = view,
-    .entry = entry,
-    .verdict = verdict,
-    .members = members,
-    .image = image,
-    .progress = progress,
-    .promise = promise,
-    .describe = describe,
+    .start = naive_start,
+    .step = naive_step,
+    .stop = naive_stop,
+    .view = naive_view,
+    .entry = naive_entry,
+    .verdict = naive_verdict,
+    .members = naive_members,
+    .image = naive_image,
+    .progress = naive_progress,
+    .promise = naive_promise,
+    .describe = naive_describe,
 };

@@ -125,15 +125,15 @@ static struct files_place nth_sector(const struct files *f, uint32_t inode, uint
     return (struct files_place){inode, nth};
 }
 
-static uint32_t count_sectors(const struct files *f, uint32_t inode) {
+static uint32_t count_file_sectors(const struct files *f, uint32_t inode) {
     const size_t size = numbered_size(f, inode);
     return (uint32_t)((size + FILES_SECTOR - 1) / FILES_SECTOR);
 }
 
 uint32_t files_sector_count(const struct files *f, const char *path) {
-    if (path != NULL) return count_sectors(f, file_calls_find(f, path));
+    if (path != NULL) return count_file_sectors(f, file_calls_find(f, path));
     uint32_t count = 0;
-    for (uint32_t i = 0; i < f->name_count; i++) count += count_sectors(f, nth_file(f, i));
+    for (uint32_t i = 0; i < f->name_count; i++) count += count_file_sectors(f, nth_file(f, i));
     return count;
 }
 
@@ -141,7 +141,8 @@ struct files_place files_sector(const struct files *f, const char *path, uint32_
     assert(nth < files_sector_count(f, path));
     if (path != NULL) return nth_sector(f, file_calls_find(f, path), nth);
     uint32_t i = 0;
-    for (; nth >= count_sectors(f, nth_file(f, i)); i++) nth -= count_sectors(f, nth_file(f, i));
+    for (; nth >= count_file_sectors(f, nth_file(f, i)); i++)
+        nth -= count_file_sectors(f, nth_file(f, i));
     return nth_sector(f, nth_file(f, i), nth);
 }
 
@@ -150,7 +151,7 @@ uint32_t files_end_of_largest(const struct files *f) {
     size_t largest = 0;
     for (uint32_t i = 0; i < f->name_count; i++) {
         const size_t size = numbered_size(f, nth_file(f, i));
-        count += count_sectors(f, nth_file(f, i));
+        count += count_file_sectors(f, nth_file(f, i));
         if (size <= largest) continue;
         largest = size;
         end = count;

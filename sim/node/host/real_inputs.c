@@ -27,7 +27,7 @@ static uint32_t known_count, read_count;
 static struct {
     size_t length;
     char text[LIST_SIZE];
-} *kept;
+} *kept_inputs;
 
 bool real_input_hash(const char *path, uint64_t *hash) {
     char bytes[1 << 14];
@@ -56,16 +56,19 @@ static bool examine(const char *path, struct input *out) {
 }
 
 static void add_to_list(const char *path, uint64_t hash) {
-    if (kept == NULL || strchr(path, '\n') != NULL) return;
-    if (kept->length + HASH_DIGITS + strlen(path) + sizeof " \n" > sizeof kept->text) return;
-    kept->length += (size_t)snprintf(kept->text + kept->length, sizeof kept->text - kept->length,
-                                     "%016" PRIx64 " %s\n", hash, path);
+    if (kept_inputs == NULL || strchr(path, '\n') != NULL) return;
+    if (kept_inputs->length + HASH_DIGITS + strlen(path) + sizeof " \n" > sizeof kept_inputs->text)
+        return;
+    kept_inputs->length += (size_t)snprintf(kept_inputs->text + kept_inputs->length,
+                                            sizeof kept_inputs->text - kept_inputs->length,
+                                            "%016" PRIx64 " %s\n", hash, path);
 }
 
 /* The threads of the model checker call this, too, so it writes only if it must. */
 void real_inputs_forget(void) {
     if (read_count > 0) read_count = 0;
-    if (kept != NULL && kept->length > 0) kept->text[kept->length = 0] = 0;
+    if (kept_inputs != NULL && kept_inputs->length > 0)
+        kept_inputs->text[kept_inputs->length = 0] = 0;
 }
 
 void real_inputs_note(const char *path) {
@@ -96,19 +99,23 @@ void real_inputs_cite(struct violation *v) {
 
 /* Without the memory, a saved run only lacks its list. */
 void real_inputs_keep_list(bool is_kept) {
-    if (kept != NULL) shared_memory_free(kept, sizeof *kept);
-    kept = is_kept ? shared_memory_new(sizeof *kept) : NULL;
+    if (kept_inputs != NULL) shared_memory_free(kept_inputs, sizeof *kept_inputs);
+    kept_inputs = is_kept ? shared_memory_new(sizeof *kept_inputs) : NULL;
 }
 
-char *real_inputs_list(void) { return kept != NULL && kept->length > 0 ? kept->text : NULL; }
+char *real_inputs_list(void) {
+    return kept_inputs != NULL && kept_inputs->length > 0 ? kept_inputs->text : NULL;
+}
 
 /* Returns NULL if the input of this line is the same. */
-static const char *find_change(const char *line, const char *path) {
+static const char *find_changed_input(const char *line, const char *path) {
     char digits[HASH_DIGITS + 2];
     struct input now = {0};
     snprintf(digits, sizeof digits, "%.*s ", HASH_DIGITS, line);
     if (!examine(path, &now))
-        return kept != NULL && strstr(kept->text, digits) != NULL ? NULL : "can no longer be read";
+        return kept_inputs != NULL && strstr(kept_inputs->text, digits) != NULL
+                   ? NULL
+                   : "can no longer be read";
     if (now.hash == strtoull(digits, NULL, 16)) return NULL;
     return now.is_directory ? "has gained or lost a name" : "has other contents";
 }
@@ -121,7 +128,7 @@ uint32_t real_inputs_add_changed(const char *list, const char *before, struct te
         if (end - list <= HASH_DIGITS) continue;
         snprintf(path, sizeof path, "%.*s", (int)(end - list) - HASH_DIGITS - 1,
                  list + HASH_DIGITS + 1);
-        const char *change = find_change(list, path);
+        const char *change = find_changed_input(list, path);
         if (change == NULL || ++count > SHOWN_MAX) continue;
         text_add(out, "%s", before);
         text_add_printable(out, path);

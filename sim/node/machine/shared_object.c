@@ -65,7 +65,7 @@ static bool hash_file(const char *path, uint64_t *out, struct shared_error *erro
 }
 
 /* A confined child tries the load first, and cannot open its parent's descriptors, so `tried` may be another copy. */
-static void *load(const char *path, const char *tried) {
+static void *load_object(const char *path, const char *tried) {
     if (!address_space_fits(tried)) shortage_exit("load the library within the limit of ulimit -v");
     return dlopen(path, RTLD_NOW | RTLD_LOCAL);
 }
@@ -180,7 +180,7 @@ bool shared_renew(struct shared_object *object) {
     if (object->copy_count == 0) return false;
     int copy = object->copies[--object->copy_count];
     snprintf(path, sizeof path, "/proc/self/fd/%d", copy);
-    void *handle = load(path, path);
+    void *handle = load_object(path, path);
     object->symbol = handle == NULL ? NULL : dlsym(handle, object->name);
     if (object->symbol == NULL) {
         fprintf(stderr, "raftsim: cannot reload the library: %s\n", dlerror());
@@ -228,7 +228,7 @@ struct loading {
 static void load_confined(void *context) {
     struct loading *l = context;
     const uint32_t threads = count_threads();
-    l->handle = load(l->path, l->original);
+    l->handle = load_object(l->path, l->original);
     if (l->handle == NULL) shared_fail(l->error, "%s", dlerror());
     l->has_runtime = count_threads() != threads;
 }

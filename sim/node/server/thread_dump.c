@@ -89,7 +89,7 @@ static void take_line(struct thread_dump *d, const char *line) {
 
 /* ---- the copy ---- */
 
-static void take_output(struct thread_dump *d, const struct link_call *call) {
+static void take_dump_output(struct thread_dump *d, const struct link_call *call) {
     struct printed_line *line = &d->streams[call->file - 1];
     for (size_t i = 0; i < call->size; i++)
         if (printed_line_add(line, link_call_data(call)[i])) take_line(d, line->text);
@@ -101,7 +101,7 @@ static uint64_t run_copy(struct server_process *p, enum link_event event, struct
     p->link->data_size = 0;
     for (const struct link_call *call; (call = server_process_next_call(p, NULL)) != NULL;) {
         p->link->result = -EIO;
-        if (call->operation == LINK_OUTPUT) take_output(d, call);
+        if (call->operation == LINK_OUTPUT) take_dump_output(d, call);
         if (call->operation == LINK_BUSY) subprocess_beat();
         if (call->operation == LINK_IDLE) return call->number;
         if (call->operation < LINK_SEND) break;

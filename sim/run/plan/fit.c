@@ -6,7 +6,7 @@ enum { LEAST_MAX_US = 40 * 1000 * 1000 };
 
 static uint32_t limited(uint64_t us, uint32_t most) { return us < most ? (uint32_t)us : most; }
 
-static void limit(uint32_t *us, uint32_t most) {
+static void limit_setting(uint32_t *us, uint32_t most) {
     if (*us > most) *us = most;
 }
 
@@ -29,10 +29,10 @@ static uint64_t bound_us(const struct cluster_config *c, const struct cluster_co
 static void fit_speed(struct cluster_config *c, const struct cluster_config *set) {
     uint32_t least = c->election_us_min;
     if (least >= config_least_election_us(c)) return;
-    if (!set->latency_us_min) limit(&c->latency_us_min, least / 32);
-    if (!set->latency_us_max) limit(&c->latency_us_max, least / 8);
-    if (!set->sync_us_min) limit(&c->sync_us_min, least / 32);
-    if (!set->sync_us_max) limit(&c->sync_us_max, least / 8);
+    if (!set->latency_us_min) limit_setting(&c->latency_us_min, least / 32);
+    if (!set->latency_us_max) limit_setting(&c->latency_us_max, least / 8);
+    if (!set->sync_us_min) limit_setting(&c->sync_us_min, least / 32);
+    if (!set->sync_us_max) limit_setting(&c->sync_us_max, least / 8);
     fit_range(&c->latency_us_min, set->latency_us_min, &c->latency_us_max, set->latency_us_max);
     fit_range(&c->sync_us_min, set->sync_us_min, &c->sync_us_max, set->sync_us_max);
 }
@@ -44,7 +44,7 @@ static void fit_elections(struct cluster_config *c, const struct cluster_config 
     uint64_t spread = drawn->election_us_max - drawn->election_us_min;
     uint64_t bound = bound_us(c, set);
     if (!set->election_us_min && set->election_us_max) {
-        if (*max < drawn->election_us_max) limit(min, *max / 2);
+        if (*max < drawn->election_us_max) limit_setting(min, *max / 2);
         if (*min <= bound) *min = limited((bound + *max) / 2, *max);
     } else if (!set->election_us_min) {
         uint64_t least = *min > bound ? *min : 2 * bound, needed = config_least_election_us(c);
@@ -67,7 +67,7 @@ void config_fit(struct cluster_config *c, const struct cluster_config *drawn,
     fit_range(&c->sync_us_min, set->sync_us_min, &c->sync_us_max, set->sync_us_max);
     fit_elections(c, drawn, set);
     if (set->client_us && c->client_us == 0 && !set->final_requests) c->final_requests = 0;
-    if (!set->client_us) limit(&c->client_us, c->election_us_max);
+    if (!set->client_us) limit_setting(&c->client_us, c->election_us_max);
     /* Small chunks, slow reads or frequent compactions would make a run with a large snapshot endless. */
     if (!set->snapshot && c->snapshot > CONFIG_BYTES_MAX &&
         (set->chunk || set->byte_us || set->compact_after))

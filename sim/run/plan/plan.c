@@ -3,9 +3,10 @@
 
 #include <assert.h>
 
+#include "draw.h"
 #include "fit.h"
 
-enum { MS = 1000, KNOB_MAX = 255 };
+enum { KNOB_MAX = 255 };
 
 /* The later bytes of a plan belong to the node's options, so the later settings can have no knob. */
 enum { SETTING_KNOBS = PLAN_OPTIONS_FIRST };

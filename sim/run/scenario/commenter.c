@@ -194,8 +194,8 @@ static void note_stall(struct commenter *n, const struct performed *p) {
 }
 
 /* `timeout` fires whichever timers are next, and those need not include that of an election. */
-static void note_timer(struct commenter *n, const struct cluster *c, const struct performed *p,
-                       node_set was_delayed) {
+static void comment_timer(struct commenter *n, const struct cluster *c, const struct performed *p,
+                          node_set was_delayed) {
     const node_id id = p->action->node;
     const enum action_type type = p->action->type;
     if (id == 0 || p->fact_count == 0) return;
@@ -222,7 +222,7 @@ static void extend_span(struct commenter *n, const struct cluster *c, const stru
 }
 
 /* What happens while a statement waits for its time follows from the one before it. */
-static size_t statement_of(const struct commenter *n, const struct cluster *c) {
+static size_t commented_statement(const struct commenter *n, const struct cluster *c) {
     const size_t position = n->player->result->statement;
     const struct statement *s = &n->scenario->statements[position];
     const bool waits = s->clause == CLAUSE_AT && c->clock_us < player_us(n->player, s->clause_us);
@@ -231,9 +231,9 @@ static size_t statement_of(const struct commenter *n, const struct cluster *c) {
 
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
     struct commenter *n = (struct commenter *)self;
-    if (!n->has_action || statement_of(n, c) != n->statement) {
+    if (!n->has_action || commented_statement(n, c) != n->statement) {
         write_notes(n);
-        n->statement = statement_of(n, c);
+        n->statement = commented_statement(n, c);
         if (n->spans != NULL) n->spans[n->statement].before = n->steps;
     }
     n->has_action = true;
@@ -242,7 +242,7 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     const node_set was_delayed = n->delayed;
     note_stall(n, p);
     if (c->is_liveness_phase) return; /* The statement `liveness` says it all. */
-    note_timer(n, c, p, was_delayed);
+    comment_timer(n, c, p, was_delayed);
     note_size(n, c, p->action);
     const char *lost = performed_text_start_loss(c, p->action);
     if (lost[0] != '\0') note_text(n, "n%u loses %s", p->action->node, lost);

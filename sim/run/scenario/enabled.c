@@ -16,7 +16,7 @@ struct list {
 
 static void add_one(struct list *l, struct statement s) { scenario_add(l->out, &s); }
 
-static void add_node(struct list *l, enum form form, node_id id) {
+static void add_enabled_node(struct list *l, enum form form, node_id id) {
     add_one(l, (struct statement){.form = form, .node = id});
 }
 
@@ -78,7 +78,7 @@ static void add_packets(struct list *l, enum form form, const struct packets *p)
 static void add_timers(struct list *l) {
     for (node_id id = 1; id <= cluster_count(l->cluster); id++) {
         bool is_heartbeat = l->cluster->processes[id].timer == NODE_TIMER_HEARTBEAT;
-        if (is_up(l, id)) add_node(l, is_heartbeat ? FORM_HEARTBEAT : FORM_TIMEOUT, id);
+        if (is_up(l, id)) add_enabled_node(l, is_heartbeat ? FORM_HEARTBEAT : FORM_TIMEOUT, id);
     }
 }
 
@@ -88,8 +88,8 @@ static void add_syncs(struct list *l) {
     for (node_id id = 1; id <= cluster_count(c); id++) {
         bool is_hung = c->processes[id].hung_us > c->clock_us;
         if (!is_up(l, id) || is_hung || c->disks[id].pending == 0) continue;
-        add_node(l, FORM_SYNC, id);
-        add_node(l, FORM_SYNC_FAIL, id);
+        add_enabled_node(l, FORM_SYNC, id);
+        add_enabled_node(l, FORM_SYNC_FAIL, id);
         for (uint32_t count = 1; count < c->disks[id].pending; count++)
             add_one(l, (struct statement){.form = FORM_SYNC, .node = id, .count = count});
     }
@@ -107,9 +107,10 @@ static void add_corruption(struct list *l, node_id id) {
 static void add_crashes(struct list *l) {
     for (node_id id = 1; id <= cluster_count(l->cluster); id++) {
         if (!is_up(l, id)) {
-            if (node_has(l->cluster->impl, HAS_DURABLE_MACHINE)) add_node(l, FORM_STORE, id);
-            if (node_has(l->cluster->impl, HAS_TWO_BUILDS)) add_node(l, FORM_UPGRADE, id);
-            if (!node_set_has(l->cluster->unrecoverable, id)) add_node(l, FORM_RESTART, id);
+            if (node_has(l->cluster->impl, HAS_DURABLE_MACHINE))
+                add_enabled_node(l, FORM_STORE, id);
+            if (node_has(l->cluster->impl, HAS_TWO_BUILDS)) add_enabled_node(l, FORM_UPGRADE, id);
+            if (!node_set_has(l->cluster->unrecoverable, id)) add_enabled_node(l, FORM_RESTART, id);
             add_corruption(l, id);
             continue;
         }
@@ -124,7 +125,7 @@ static void add_crashes(struct list *l) {
 /* Nodes that have asked for a step. */
 static void add_continued(struct list *l) {
     for (node_id id = 1; id <= cluster_count(l->cluster); id++)
-        if (l->cluster->processes[id].has_more) add_node(l, FORM_CONTINUE, id);
+        if (l->cluster->processes[id].has_more) add_enabled_node(l, FORM_CONTINUE, id);
 }
 
 /* A node compacts what its state machine has applied since the last snapshot. */
@@ -134,8 +135,8 @@ static void add_snapshots(struct list *l) {
         const struct process *p = &c->processes[id];
         if (!is_up(l, id) || p->applied <= p->view.snapshot.index) continue;
         if (!cluster_may_compact(c, id)) continue;
-        add_node(l, FORM_SNAPSHOT, id);
-        if (p->taken.index != p->applied) add_node(l, FORM_SNAPSHOT_BEGIN, id);
+        add_enabled_node(l, FORM_SNAPSHOT, id);
+        if (p->taken.index != p->applied) add_enabled_node(l, FORM_SNAPSHOT_BEGIN, id);
     }
 }
 
@@ -150,10 +151,10 @@ static void add_links(struct list *l) {
     for (node_id id = 1; id <= count && count > 1; id++) {
         uint32_t own = 0;
         for (node_id other = 1; other <= count; other++) own += other != id && is_cut(l, id, other);
-        if (own < count - 1) add_node(l, FORM_ISOLATE, id);
+        if (own < count - 1) add_enabled_node(l, FORM_ISOLATE, id);
         cut_count += own;
     }
-    if (cut_count > 0) add_node(l, FORM_HEAL, 0);
+    if (cut_count > 0) add_enabled_node(l, FORM_HEAL, 0);
     for (node_id a = 1; a <= count; a++)
         for (node_id b = (node_id)(a + 1); b <= count; b++)
             add_pair(l, is_cut(l, a, b) ? FORM_HEAL_LINK : FORM_CUT, a, b);

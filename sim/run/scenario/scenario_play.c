@@ -378,7 +378,7 @@ static void fill_disk(struct player *p, const struct statement *s) {
     player_observe(p);
 }
 
-static void check_option(struct player *p, const struct statement *s) {
+static void check_played_option(struct player *p, const struct statement *s) {
     char problem[sizeof p->result->text];
     struct text t = text_begin(problem, sizeof problem);
     const char *name = scenario_text(p->scenario, s->name);
@@ -539,7 +539,7 @@ void scenario_play_to(struct player *p, size_t count) {
             played_begin(&p->log, p->simulator->cluster, s, &p->options->played[p->next - 1]);
         if (checks_postponed(checks) == NULL) p->postponed_at = p->next - 1;
         if (s->form == FORM_START) fill_disk(p, s);
-        if (s->form == FORM_SET_OPTION) check_option(p, s);
+        if (s->form == FORM_SET_OPTION) check_played_option(p, s);
         if (is_head(s)) continue;
         out->statement = p->next - 1;
         if (s->form == FORM_VIOLATION) check_ignored_miss(p);

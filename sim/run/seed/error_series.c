@@ -22,7 +22,7 @@ bool error_series_begin(struct error_series *s, struct cluster *c) {
 }
 
 /* A crash would otherwise choose further faults, such as the loss of the disk. */
-static enum error_series_state perform(struct cluster *c, struct action action) {
+static enum error_series_state perform_in_series(struct cluster *c, struct action action) {
     struct choices *choices = c->choices, no_choices = CHOICES_NONE;
     action.at_us = c->clock_us;
     c->choices = &no_choices;
@@ -45,7 +45,7 @@ static enum error_series_state renew_error(struct error_series *s, struct cluste
     s->until_us = c->clock_us + goal_election_us(c);
     if (error.type == ACTION_FULL) error.u.until_us = s->until_us;
     else if (action_table[error.type].operand == OPERAND_NTH) error.nth = 1;
-    return perform(c, error);
+    return perform_in_series(c, error);
 }
 
 static enum error_series_state plan_error(struct error_series *s, struct cluster *c) {
@@ -63,7 +63,7 @@ static bool has_met_full_disk(const struct error_series *s, const struct cluster
 /* Otherwise a server that exits would start about ten times before it has room. */
 static enum error_series_state make_room(struct error_series *s, struct cluster *c) {
     s->until_us = c->clock_us + 1;
-    return perform(
+    return perform_in_series(
         c, (struct action){.type = ACTION_FULL, .node = s->node, .u.until_us = s->until_us});
 }
 
@@ -102,7 +102,7 @@ static enum error_series_state begin_next_error(struct error_series *s, struct c
         return plan_error(s, c);
     }
     s->stage = SERIES_CRASHED;
-    return perform(c, (struct action){.type = ACTION_CRASH, .node = s->node});
+    return perform_in_series(c, (struct action){.type = ACTION_CRASH, .node = s->node});
 }
 
 enum error_series_state error_series_continue(struct error_series *s, struct cluster *c) {

@@ -27,7 +27,8 @@ static void add_run(struct detect_sample *s, uint64_t steps) {
 }
 
 /* An undecided run says nothing about the node. */
-static void run_seed(const struct detect_trial *t, struct simulator *s, struct detect_sample *out) {
+static void run_trial_seed(const struct detect_trial *t, struct simulator *s,
+                           struct detect_sample *out) {
     struct cluster_config config;
     struct choices choices;
     struct run_result result;
@@ -42,7 +43,7 @@ static void run_seed(const struct detect_trial *t, struct simulator *s, struct d
 static void run_seeds(const struct detect_trial *t, struct simulator *s,
                       struct detect_sample *out) {
     for (;; out->seed++) {
-        run_seed(t, s, out);
+        run_trial_seed(t, s, out);
         if (out->is_detected || out->seconds >= t->experiment->campaign.seconds) break;
     }
 }

@@ -67,7 +67,7 @@ static const char *find_obstacle(const struct campaign *c, const struct campaign
     return NULL;
 }
 
-static bool applies(const struct known_list *list, const struct known_entry *entry) {
+static bool rate_applies(const struct known_list *list, const struct known_entry *entry) {
     return entry->rate.seeds > 0 && list->options != NULL &&
            strcmp(entry->rate.options, list->options) == 0;
 }
@@ -88,7 +88,7 @@ bool known_rates_are_testable(const struct campaign *c, const struct campaign_re
                 verdict_note(v, "the rates of known findings are not checked: %s", obstacle);
             continue;
         }
-        if (e->rate.seeds == 0 || applies(list, e)) continue;
+        if (e->rate.seeds == 0 || rate_applies(list, e)) continue;
         verdict_note(v,
                      "the rates that were measured with %s are not checked in a campaign with %s",
                      name_options(e->rate.options), name_options(list->options));
@@ -101,8 +101,8 @@ bool known_rate_is_exceeded(const struct known_list *list, const struct known_en
                             struct known_sample sample) {
     const struct known_rate observed = observed_rate(entry, sample);
     size_t tests = 0;
-    if (!applies(list, entry)) return false;
-    for (size_t i = 0; i < list->count; i++) tests += applies(list, &list->entries[i]);
+    if (!rate_applies(list, entry)) return false;
+    for (size_t i = 0; i < list->count; i++) tests += rate_applies(list, &list->entries[i]);
     double probability = known_rate_probability(&entry->rate, observed.runs, observed.seeds);
     return probability * (double)tests * (double)KNOWN_RATE_CAMPAIGNS < 1;
 }
@@ -144,7 +144,7 @@ void known_rates_note_unrated(const struct known_list *list, struct verdict *v) 
     struct text t = text_begin(names, sizeof names);
     for (size_t i = 0; i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
-        if (!applies(list, e) || e->rate.has_adversary || e->unrated == 0) continue;
+        if (!rate_applies(list, e) || e->rate.has_adversary || e->unrated == 0) continue;
         text_add(&t, "%s%s (%" PRIu64 " of its runs)", t.length > 0 ? ", " : "", e->name,
                  e->unrated);
     }

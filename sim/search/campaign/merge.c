@@ -366,7 +366,7 @@ static void check_end(struct merge *m, const struct merged_shard *summary, const
 
 /* Adds a shard's counts for an entry. The shard's rate is used only if the merge's own file of
  * known findings lacks the entry. */
-static void add_entry(struct known_entry *entry, struct json_object *value) {
+static void add_merged_entry(struct known_entry *entry, struct json_object *value) {
     struct json_object *rate = json_member(value, "rate"), *seeds = json_member(value, "seeds");
     uint64_t seed;
     entry->count += number_member(value, "runs");
@@ -390,7 +390,7 @@ static bool add_known(struct merge *m, struct json_object *record) {
         struct known_entry *entry =
             reason != NULL ? known_add(m->input->known, lh_entry_k(at), reason) : NULL;
         if (entry == NULL) return false;
-        add_entry(entry, lh_entry_v(at));
+        add_merged_entry(entry, lh_entry_v(at));
     }
     m->result.known += number_member(record, "known");
     return true;

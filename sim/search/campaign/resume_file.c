@@ -15,9 +15,9 @@
 #include "base/common/parse.h"
 #include "base/common/store.h"
 
-static const uint64_t seed_max = UINT64_MAX / 2;
+static const uint64_t resumed_seed_max = UINT64_MAX / 2;
 
-static bool fail(struct resume_file *f, const char *path, const char *cause) {
+static bool fail_to_resume(struct resume_file *f, const char *path, const char *cause) {
     snprintf(f->error, sizeof f->error, "%s: %s", path, cause);
     return false;
 }
@@ -36,15 +36,15 @@ static bool take_lock(struct resume_file *f) {
         struct stat status;
         f->was_killed = lstat(f->running, &status) == 0;
         if (f->was_killed && (!S_ISREG(status.st_mode) || status.st_size > 0))
-            return fail(f, f->running, "it is not the lock file of a campaign");
+            return fail_to_resume(f, f->running, "it is not the lock file of a campaign");
         f->lock = open(f->running, O_RDWR | O_CREAT | O_CLOEXEC, 0666);
-        if (f->lock < 0) return fail(f, f->running, strerror(errno));
+        if (f->lock < 0) return fail_to_resume(f, f->running, strerror(errno));
         if (flock(f->lock, LOCK_EX | LOCK_NB) != 0) {
             int cause = errno;
             close(f->lock);
-            return fail(f, f->path,
-                        cause == EWOULDBLOCK ? "locked by another running campaign"
-                                             : strerror(cause));
+            return fail_to_resume(f, f->path,
+                                  cause == EWOULDBLOCK ? "locked by another running campaign"
+                                                       : strerror(cause));
         }
         if (is_still_linked(f->running, f->lock)) return true;
         close(f->lock);
@@ -63,19 +63,19 @@ static bool read_next_seed(struct resume_file *f, const char *path, uint64_t *ne
     struct text problem = text_begin(cause, sizeof cause);
     size_t size;
     char *text = text_file_read(path, FILE_MAX, &size, &problem);
-    if (text == NULL) return errno == ENOENT || fail(f, path, cause);
+    if (text == NULL) return errno == ENOENT || fail_to_resume(f, path, cause);
     struct text_lines l = text_lines_begin(text, size);
     const bool is_seed = text_lines_next(&l) &&
-                         parse_number(l.line, seed_max, next) == l.line + l.length &&
+                         parse_number(l.line, resumed_seed_max, next) == l.line + l.length &&
                          !text_lines_next(&l);
     free(text);
-    return is_seed || fail(f, path, "expected one line with a seed number");
+    return is_seed || fail_to_resume(f, path, "expected one line with a seed number");
 }
 
 void resume_at(struct campaign *c, uint64_t first) {
     uint64_t more = c->last - c->first;
     c->first = first;
-    c->last = more < seed_max - first ? first + more : seed_max;
+    c->last = more < resumed_seed_max - first ? first + more : resumed_seed_max;
 }
 
 bool resume_file_begin(struct resume_file *f, const char *path, struct campaign *c) {
@@ -86,9 +86,9 @@ bool resume_file_begin(struct resume_file *f, const char *path, struct campaign 
     f->was_killed = false;
     if (path == NULL) return true;
     text_add(&running, "%s.running", path);
-    if (running.is_cut) return fail(f, path, strerror(ENAMETOOLONG));
+    if (running.is_cut) return fail_to_resume(f, path, strerror(ENAMETOOLONG));
     if (!store_probe_file(path, STORE_UPDATE, &error))
-        return fail(f, "cannot save the next seed", error.text);
+        return fail_to_resume(f, "cannot save the next seed", error.text);
     if (!take_lock(f)) return false;
     if (!read_next_seed(f, path, &next)) {
         release_lock(f);

@@ -91,7 +91,7 @@ static void vary(const struct base_replay *r, struct variation v, struct scenari
 
 /* ---- a worker ---- */
 
-struct search {
+struct replays {
     const struct base_replay *replay;
     char signature[OUTCOME_SIGNATURE_MAX];
     size_t places[PLACES_MAX], place_count;
@@ -101,7 +101,7 @@ struct search {
     uint64_t steps;
 };
 
-struct trial {
+struct replay_trial {
     struct variation variation;
     struct cluster_place place;
     uint64_t steps;
@@ -115,14 +115,14 @@ static bool is_stall(const struct violation *v) {
 }
 
 /* The run continues past other checks, since the base may have other bugs on the way. */
-static void run_trial(void *context, void *state) {
+static void run_replay(void *context, void *state) {
     static struct simulator s;
     static struct player player;
     static struct scenario varied;
     static struct play_result played;
-    const struct base_replay *r = ((const struct search *)context)->replay;
+    const struct base_replay *r = ((const struct replays *)context)->replay;
     const struct violation *expected = &r->outcome->result.violation;
-    struct trial *t = state;
+    struct replay_trial *t = state;
     if (s.cluster == NULL) {
         supervisor_simulator_new(&s, r->base->impl, r->base->enabled, &t->place);
         s.cluster->place = s.place;
@@ -152,7 +152,7 @@ static size_t count_actions(const struct scenario *scenario) {
     return actions;
 }
 
-static void choose_places(struct search *s, size_t actions) {
+static void choose_places(struct replays *s, size_t actions) {
     const struct scenario *scenario = s->replay->scenario;
     size_t seen = 0;
     for (size_t i = 0; i < scenario->statement_count; i++)
@@ -160,9 +160,9 @@ static void choose_places(struct search *s, size_t actions) {
             s->places[s->place_count++] = i;
 }
 
-static bool next_trial(void *context, void *state) {
-    struct search *s = context;
-    struct trial *t = state;
+static bool next_replay(void *context, void *state) {
+    struct replays *s = context;
+    struct replay_trial *t = state;
     while (s->started > 0 && s->settings_tried < s->settings) {
         struct cluster_config config = config_of(s->replay->scenario);
         t->variation = (struct variation){EDIT_SETTING, s->settings_tried++};
@@ -176,8 +176,8 @@ static bool next_trial(void *context, void *state) {
     return true;
 }
 
-static bool record_crash(void *context, void *state, const struct subprocess *worker) {
-    struct trial *t = state;
+static bool record_replay_crash(void *context, void *state, const struct subprocess *worker) {
+    struct replay_trial *t = state;
     struct outcome crash = {0};
     (void)context;
     supervisor_report(worker, &t->place, &crash);
@@ -187,15 +187,15 @@ static bool record_crash(void *context, void *state, const struct subprocess *wo
 
 /* The signature of a stall is a diagnosis, which may differ between two runs of one bug. An edit could cause
  * an unrelated stall, so a variation must have the same signature. */
-static bool has_same_bug(const struct search *s, const struct trial *t) {
+static bool has_same_bug(const struct replays *s, const struct replay_trial *t) {
     if (strncmp(t->signature, s->signature, sizeof t->signature) == 0) return true;
     return t->variation.edit == EDIT_NONE && t->has_stalled &&
            is_stall(&s->replay->outcome->result.violation);
 }
 
-static bool merge_trial(void *context, const void *state) {
-    struct search *s = context;
-    const struct trial *t = state;
+static bool merge_replay(void *context, const void *state) {
+    struct replays *s = context;
+    const struct replay_trial *t = state;
     s->steps += t->steps;
     const bool is_varied = t->variation.edit != EDIT_NONE;
     if (has_same_bug(s, t)) s->answer = is_varied ? ANSWER_FAILS_VARIED : ANSWER_FAILS;
@@ -211,7 +211,7 @@ static enum base_outcome outcome_of(enum base_answer answer, bool is_short) {
 }
 
 bool base_replay_run(const struct base_replay *replay, struct base_replay_result *out) {
-    struct search s = {.replay = replay, .answer = ANSWER_DEVIATES};
+    struct replays s = {.replay = replay, .answer = ANSWER_DEVIATES};
     outcome_signature(replay->outcome, s.signature);
     const size_t actions = count_actions(replay->scenario);
     const bool is_short = actions <= SHORT_ACTIONS_MAX;
@@ -220,12 +220,12 @@ bool base_replay_run(const struct base_replay *replay, struct base_replay_result
     const struct worker_pool pool = {.workers = replay->base->workers,
                                      .tasks_max = 2 * replay->base->workers,
                                      .hang_seconds = replay->base->hang_seconds,
-                                     .state_size = sizeof(struct trial),
+                                     .state_size = sizeof(struct replay_trial),
                                      .context = &s,
-                                     .next = next_trial,
-                                     .run = run_trial,
-                                     .crashed = record_crash,
-                                     .merge = merge_trial};
+                                     .next = next_replay,
+                                     .run = run_replay,
+                                     .crashed = record_replay_crash,
+                                     .merge = merge_replay};
     bool is_done = worker_pool_run(&pool) && !interrupt_signal;
     *out = (struct base_replay_result){s.answer, outcome_of(s.answer, is_short), s.steps};
     return is_done;

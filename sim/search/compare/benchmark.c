@@ -205,7 +205,7 @@ static bool next_task(void *context, void *state) {
 }
 
 /* A run that crashes has not recovered. Hangs take too long to be repeated with each seed and condition. */
-static bool record_crash(void *context, void *state, const struct subprocess *worker) {
+static bool record_benchmark_crash(void *context, void *state, const struct subprocess *worker) {
     struct task *t = state;
     struct outcome crash = {0};
     (void)context;
@@ -253,7 +253,7 @@ bool benchmarks_run(const struct campaign *c, struct benchmark benchmarks[BENCHM
                                      .context = &(struct series){c, benchmarks},
                                      .next = next_task,
                                      .run = run_task,
-                                     .crashed = record_crash,
+                                     .crashed = record_benchmark_crash,
                                      .merge = merge_task};
     return worker_pool_run(&pool) && !interrupt_signal;
 }

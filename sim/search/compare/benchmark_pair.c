@@ -8,13 +8,14 @@
 
 /* ---- one figure ---- */
 
-static double larger(double a, double b) { return a > b ? a : b; }
+static double larger_figure(double a, double b) { return a > b ? a : b; }
 
 /* Returns the largest factor by which a timeout of `a` exceeds that of `b`, and at least 1. */
 static double timeout_factor(const struct benchmark_timing *a, const struct benchmark_timing *b) {
-    const double election = larger((double)a->election_us_min / (double)b->election_us_min,
-                                   (double)a->election_us_max / (double)b->election_us_max);
-    return larger(1, larger(election, (double)a->heartbeat_us / (double)b->heartbeat_us));
+    const double election = larger_figure((double)a->election_us_min / (double)b->election_us_min,
+                                          (double)a->election_us_max / (double)b->election_us_max);
+    return larger_figure(
+        1, larger_figure(election, (double)a->heartbeat_us / (double)b->heartbeat_us));
 }
 
 /* Returns the factor that other declared timeouts explain. Longer ones make a run take longer, and shorter
@@ -27,10 +28,10 @@ static double explained_factor(const struct benchmark_builds *b, enum figure fig
 
 /* Returns the smallest increase that matters. A wait for the next heartbeat costs less. */
 static double increase_min(const struct benchmark_builds *b, enum figure figure) {
-    static const double counts[FIGURE_COUNT] = {
-        [FIGURE_PACKETS] = 100,   [FIGURE_BYTES] = 16000,   [FIGURE_SYNCS] = 50,
-        [FIGURE_DISK] = 8000,     [FIGURE_DISK_MAX] = 4000, [FIGURE_ELECTIONS] = 50,
-        [FIGURE_UNANSWERED] = 50, [FIGURE_UNSERVED] = 25};
+    static const double counts[FIGURE_COUNT] = {[FIGURE_PACKETS] = 100,   [FIGURE_BYTES] = 16000,
+                                                [FIGURE_SYNCS] = 50,      [FIGURE_DISK] = 8000,
+                                                [FIGURE_DISK_MAX] = 4000, [FIGURE_ELECTIONS] = 50,
+                                                [FIGURE_UNANSWERED] = 50, [FIGURE_UNSERVED] = 25};
     return figure == FIGURE_TIME ? (double)b->node.timing.heartbeat_us : counts[figure];
 }
 
@@ -50,7 +51,7 @@ static struct estimate estimate(const struct benchmark *b, enum figure figure, d
 }
 
 /* About a hundred figures of a job vary enough to matter, and chance exceeds 3.5 standard deviations once in 4,000. */
-static bool is_significant(double excess, double variance) {
+static bool is_significant_change(double excess, double variance) {
     return excess > 0 && excess * excess > 3.5 * 3.5 * variance;
 }
 
@@ -63,8 +64,8 @@ static bool usually_exceeds(const struct benchmark *node, const struct benchmark
         for (uint32_t j = 0; j < base->run_count; j++)
             exceeding += (double)node->runs[i].figures[figure] >
                          factor * (double)base->runs[j].figures[figure];
-    return is_significant(exceeding - pairs / 2,
-                          pairs * (node->run_count + base->run_count + 1) / 12);
+    return is_significant_change(exceeding - pairs / 2,
+                                 pairs * (node->run_count + base->run_count + 1) / 12);
 }
 
 enum change { CHANGE_NONE, CHANGE_SUSPECTED, CHANGE_WORSE };
@@ -83,9 +84,9 @@ static enum change compare_figure(const struct benchmark_builds *b, size_t index
     const struct estimate of_node = estimate(node, figure, 1),
                           of_base = estimate(base, figure, explained);
     const double increase = of_node.mean - of_base.mean,
-                 needed = larger(growth_min * of_base.mean, increase_min(b, figure));
+                 needed = larger_figure(growth_min * of_base.mean, increase_min(b, figure));
     if (2 * increase < needed) return CHANGE_NONE;
-    const bool is_real = is_significant(increase, of_node.variance + of_base.variance) ||
+    const bool is_real = is_significant_change(increase, of_node.variance + of_base.variance) ||
                          usually_exceeds(node, base, figure, explained * (1 + growth_min / 2));
     return increase > needed && is_real ? CHANGE_WORSE : CHANGE_SUSPECTED;
 }

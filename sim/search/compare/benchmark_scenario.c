@@ -14,7 +14,7 @@ static const char beginning[] = "The measurement begins here.";
 
 /* ---- a cell ---- */
 
-static void add_text(struct text *t, const char *text) {
+static void add_benchmark_text(struct text *t, const char *text) {
     if (text != NULL) text_add(t, "%s", text);
 }
 
@@ -23,7 +23,7 @@ static void add_step(struct text *t, const struct benchmark_step *step) {
         const char *rest = step->text;
         for (const char *mark; (mark = strchr(rest, '$')) != NULL; rest = mark + 1)
             text_add(t, "%.*s%u", (int)(mark - rest), rest, number);
-        add_text(t, rest);
+        add_benchmark_text(t, rest);
     }
 }
 
@@ -33,20 +33,21 @@ static void add_cell(const struct node_impl *impl, size_t index, struct text *t)
     text_add(t, "cluster %u\nset links tcp\nset latency %s\n", benchmark_nodes(impl, index),
              activity->has_fast_links ? "500us..700us" : "3ms..4ms");
     const bool is_smaller = benchmark_is_costly(impl) && activity->costly_settings != NULL;
-    add_text(t, is_smaller ? activity->costly_settings : activity->settings);
-    add_text(t, condition->settings);
+    add_benchmark_text(t, is_smaller ? activity->costly_settings : activity->settings);
+    add_benchmark_text(t, condition->settings);
 
     text_add(t, "\nsetup \"%s\"\n",
              activity->needs != NULL ? activity->needs : "n1 as a leader that commits commands");
-    add_text(t, "elect n1\nrun 200ms\npropose n1 \"x=1\"\nexpect acknowledged \"x=1\" within 2s\n");
-    add_text(t, activity->probe);
-    add_text(t, condition->history);
-    add_text(t, activity->history);
-    add_text(t, "end setup\n\n");
+    add_benchmark_text(
+        t, "elect n1\nrun 200ms\npropose n1 \"x=1\"\nexpect acknowledged \"x=1\" within 2s\n");
+    add_benchmark_text(t, activity->probe);
+    add_benchmark_text(t, condition->history);
+    add_benchmark_text(t, activity->history);
+    add_benchmark_text(t, "end setup\n\n");
 
     if (condition->onset != NULL) text_add(t, "%srun 1s\n", condition->onset);
-    add_text(t, activity->absence);
-    add_text(t, condition->last);
+    add_benchmark_text(t, activity->absence);
+    add_benchmark_text(t, condition->last);
 
     text_add(t, "\n# %s\n", beginning);
     for (size_t i = 0; i < sizeof activity->steps / sizeof activity->steps[0]; i++)

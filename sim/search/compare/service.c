@@ -31,7 +31,7 @@ static size_t reference_of(size_t cell) {
 /* ---- the limits ---- */
 
 /* One run of a cell, and what its limit in one figure depends on. */
-struct comparison {
+struct service_comparison {
     const struct benchmark *benchmarks;
     const struct benchmark_timing *timing;
     const struct benchmark_activity *activity;
@@ -47,19 +47,19 @@ static double larger(double a, double b) { return a > b ? a : b; }
 
 /* This is twice the number of packets that the activity loses on average, if it sends no more than in a healthy cluster. The real
  * losses would excuse a node that starts all over at each of them. */
-static double losses(const struct comparison *c) {
+static double losses(const struct service_comparison *c) {
     return 2.0 * (double)c->reference->figures[FIGURE_PACKETS] * c->condition->loss_percent / 100;
 }
 
 /* A node that waits for its next heartbeat loses half of that interval on average. Half as much for each request is no such wait. */
-static double add_margin(const struct comparison *c, double usual_us, uint32_t requests) {
+static double add_margin(const struct service_comparison *c, double usual_us, uint32_t requests) {
     const double heartbeats = larger(2, requests / 4.0);
     return larger(time_margin * usual_us, usual_us + heartbeats * (double)c->timing->heartbeat_us) +
            (double)(c->activity->timeouts * c->timing->election_us_max);
 }
 
 /* Each lost packet may cost a timeout. */
-static double time_limit(const struct comparison *c) {
+static double time_limit(const struct service_comparison *c) {
     const uint32_t slowdown =
         c->activity->has_fast_links ? c->condition->fast_slowdown : c->condition->slowdown;
     const double usual_us = (double)c->reference->figures[FIGURE_TIME] * larger(1, slowdown);
@@ -69,7 +69,7 @@ static double time_limit(const struct comparison *c) {
 
 /* A leader may send again what a member has not acknowledged, which adds more bytes than packets. A longer run also has more
  * heartbeats, and a cluster of five has twice as many as the idle one of three. */
-static double traffic_limit(const struct comparison *c) {
+static double traffic_limit(const struct service_comparison *c) {
     enum { PACKETS_FACTOR = 4, BYTES_FACTOR = 10 };
     const struct benchmark_run *idle = typical_run(&c->benchmarks[BENCHMARK_IDLE], c->figure);
     if (idle == NULL) return INFINITY;
@@ -81,16 +81,16 @@ static double traffic_limit(const struct comparison *c) {
            (c->figure == FIGURE_PACKETS ? PACKETS_FACTOR : BYTES_FACTOR);
 }
 
-static bool is_overloaded(const struct comparison *c) {
+static bool is_overloaded(const struct service_comparison *c) {
     return c->activity->may_overload && (c->condition->slowdown > 0 || losses(c) > 0);
 }
 
-static double excused_requests(const struct comparison *c) {
+static double excused_requests(const struct service_comparison *c) {
     if (is_overloaded(c)) return INFINITY;
     return c->activity->is_forwarded && losses(c) > 0 ? (uint32_t)losses(c) + 1 : 0;
 }
 
-static double limit_under_condition(const struct comparison *c) {
+static double limit_under_condition(const struct service_comparison *c) {
     const double usual = (double)c->reference->figures[c->figure];
     switch (c->figure) {
     case FIGURE_ELECTIONS:
@@ -105,7 +105,7 @@ static double limit_under_condition(const struct comparison *c) {
 
 /* A healthy cluster may refuse requests that arrive at once, and may batch them by its own timer. But it answers each, keeps its
  * leader, and needs no longer for a round trip than a write does. Only the last of these has a reference. */
-static double limit_when_healthy(const struct comparison *c) {
+static double limit_when_healthy(const struct service_comparison *c) {
     const struct benchmark_activity *activity = c->activity;
     if (c->figure == FIGURE_ELECTIONS) return 100 * activity->elections;
     if (c->figure == FIGURE_UNANSWERED) return c->run->figures[FIGURE_UNSERVED] > 0 ? 0 : INFINITY;
@@ -126,10 +126,10 @@ bool service_judge(const struct benchmark benchmarks[BENCHMARK_COUNT], size_t ce
                    const struct benchmark_timing *timing, double share, struct poor_service *out) {
     const struct benchmark *b = &benchmarks[cell];
     const bool is_healthy = cell == benchmark_healthy(cell);
-    struct comparison c = {.benchmarks = benchmarks,
-                           .timing = timing,
-                           .activity = benchmark_activity(cell),
-                           .condition = benchmark_condition(cell)};
+    struct service_comparison c = {.benchmarks = benchmarks,
+                                   .timing = timing,
+                                   .activity = benchmark_activity(cell),
+                                   .condition = benchmark_condition(cell)};
     for (size_t i = 0; i < sizeof causes_first / sizeof causes_first[0]; i++) {
         c.figure = causes_first[i];
         c.reference = typical_run(&benchmarks[reference_of(cell)], c.figure);

@@ -200,7 +200,7 @@ static void run_in_child(void *context) {
     replicas_free(s->replicas);
 }
 
-static void record_crash(struct test_context *s, const struct subprocess *child) {
+static void record_machine_crash(struct test_context *s, const struct subprocess *child) {
     const char *assertion = s->progress.crash.assertion;
     bool is_hung = child->state == SUBPROCESS_HUNG;
     const char *cause = child->signal != 0 ? strsignal(child->signal) : "exit";
@@ -220,7 +220,8 @@ bool machine_test_run(const struct machine_test *test, const struct machine_impl
     struct subprocess child = {
         .work = run_in_child, .context = s, .progress = &s->progress, .hang_seconds = HANG_SECONDS};
     if (supervisor_start(&child)) subprocess_supervise(&child);
-    if (child.state == SUBPROCESS_DIED || child.state == SUBPROCESS_HUNG) record_crash(s, &child);
+    if (child.state == SUBPROCESS_DIED || child.state == SUBPROCESS_HUNG)
+        record_machine_crash(s, &child);
     *out = s->result;
     shared_memory_free(s, sizeof *s);
     return child.state != SUBPROCESS_FAILED && !interrupt_signal;

@@ -54,8 +54,8 @@ static void add_packet(struct scenario *s, const struct cluster *c, const struct
     if (!s->has_failed) s->statements[s->statement_count - 1].word = name.type;
 }
 
-static void add_transition(struct scenario *s, const struct cluster *c,
-                           const struct transition *transition) {
+static void add_transition_text(struct scenario *s, const struct cluster *c,
+                                const struct transition *transition) {
     struct action actions[TRANSITION_ACTIONS_MAX];
     uint32_t count = transition_actions(transition, actions);
     for (uint32_t i = 0; i < count; i++)
@@ -76,7 +76,7 @@ static void add_steps(struct explorer *x, const struct explore_step *steps, uint
     simulator->enabled = enabled;
     for (uint32_t i = 0; i < count; i++) {
         struct transition transition = explore_transition(x, &steps[i]);
-        add_transition(s, simulator->cluster, &transition);
+        add_transition_text(s, simulator->cluster, &transition);
         if (i + 1 < count)
             transition_perform(simulator, &transition); /* The last one may end the process. */
     }

@@ -48,7 +48,7 @@ static void play(void *context) {
     scenario_play(&player, r->simulator, r->start, &options, &r->result);
 }
 
-static bool is_hung(void *context) {
+static bool is_start_hung(void *context) {
     struct replay *r = context;
     uint64_t steps = r->simulator->cluster->steps;
     r->stuck_ticks = steps == r->steps ? r->stuck_ticks + 1 : 0;
@@ -59,7 +59,7 @@ static bool is_hung(void *context) {
 enum initial_state_outcome initial_state_reach(struct simulator *s, const struct scenario *start,
                                                double hang_seconds) {
     struct replay r = {.simulator = s, .start = start, .hang_seconds = hang_seconds};
-    int signal_number = crash_trap_watch(play, is_hung, &r);
+    int signal_number = crash_trap_watch(play, is_start_hung, &r);
     if (signal_number == 0)
         return r.result.outcome == PLAY_PASSED ? INITIAL_STATE_REACHED : INITIAL_STATE_FAILED;
     cluster_abandon(s->cluster);

@@ -8,7 +8,7 @@
 #include "base/os/large_memory.h"
 #include "u32_table.h"
 
-enum { CAPACITY_FIRST = 1024, STRING_SIZE_GUESS = 64 };
+enum { INTERN_CAPACITY_FIRST = 1024, STRING_SIZE_GUESS = 64 };
 
 /* ---- memory ---- */
 
@@ -29,10 +29,10 @@ static bool grow_bytes(struct intern_table *s, size_t capacity) {
 }
 
 bool intern_begin(struct intern_table *s) {
-    *s = (struct intern_table){.slot_count = 2 * CAPACITY_FIRST};
+    *s = (struct intern_table){.slot_count = 2 * INTERN_CAPACITY_FIRST};
     s->slots = large_memory_new(s->slot_count * sizeof s->slots[0]);
-    bool has_memory = s->slots != NULL && grow_numbers(s, CAPACITY_FIRST) &&
-                      grow_bytes(s, (size_t)CAPACITY_FIRST * STRING_SIZE_GUESS);
+    bool has_memory = s->slots != NULL && grow_numbers(s, INTERN_CAPACITY_FIRST) &&
+                      grow_bytes(s, (size_t)INTERN_CAPACITY_FIRST * STRING_SIZE_GUESS);
     if (has_memory) s->offsets[0] = 0;
     else intern_free(s);
     return has_memory;
@@ -54,7 +54,7 @@ size_t intern_memory(const struct intern_table *s) {
 
 /* The stored hash locates a string, and avoids most comparisons with others. */
 static uint32_t hash_of(uint64_t slot) { return (uint32_t)(slot >> 32); }
-static uint32_t number_of(uint64_t slot) { return (uint32_t)slot - 1; }
+static uint32_t number_in_slot(uint64_t slot) { return (uint32_t)slot - 1; }
 
 /* Room for one more string, and at most half of the slots in use. */
 static bool make_room(struct intern_table *s, size_t size) {
@@ -67,7 +67,7 @@ static bool make_room(struct intern_table *s, size_t size) {
 
 static bool is_at(const struct intern_table *s, uint64_t slot, uint32_t hash, const void *bytes,
                   size_t size) {
-    uint32_t number = number_of(slot);
+    uint32_t number = number_in_slot(slot);
     return hash_of(slot) == hash && intern_size(s, number) == size &&
            memcmp(intern_at(s, number), bytes, size) == 0;
 }
@@ -80,7 +80,8 @@ uint32_t intern_add(struct intern_table *s, const void *bytes, size_t size) {
     uint32_t hash = (uint32_t)XXH3_64bits(bytes, size);
     size_t position = hash & (s->slot_count - 1);
     for (; s->slots[position] != 0; position = (position + 1) & (s->slot_count - 1))
-        if (is_at(s, s->slots[position], hash, bytes, size)) return number_of(s->slots[position]);
+        if (is_at(s, s->slots[position], hash, bytes, size))
+            return number_in_slot(s->slots[position]);
     uint32_t number = s->count++;
     if (size > 0) memcpy(s->bytes + s->offsets[number], bytes, size);
     s->offsets[number + 1] = s->offsets[number] + size;

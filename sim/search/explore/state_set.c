@@ -47,9 +47,9 @@ static void widen_layout(struct row_layout *l, const uint32_t *most, size_t size
 /* ---- memory ---- */
 
 bool state_set_begin(struct state_set *s, uint32_t nodes) {
-    enum { CAPACITY_FIRST = 1 << 10, SLOTS_FIRST = 1 << 9 };
+    enum { SET_CAPACITY_FIRST = 1 << 10, SLOTS_FIRST = 1 << 9 };
     static const uint32_t zeros[STATE_SIZE_MAX];
-    *s = (struct state_set){.state_size = state_size(nodes), .capacity = CAPACITY_FIRST};
+    *s = (struct state_set){.state_size = state_size(nodes), .capacity = SET_CAPACITY_FIRST};
     widen_layout(&s->layout, zeros, s->state_size);
     s->rows = large_memory_new(s->capacity * s->layout.size);
     s->has_failed = s->rows == NULL;

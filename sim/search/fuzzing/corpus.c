@@ -72,7 +72,7 @@ bool corpus_adopt(const char *directory, uint32_t *count) {
 
 /* ---- removing inputs ---- */
 
-struct removal {
+struct corpus_removal {
     const char *original; /* The file whose copies are removed; NULL: empty files are. */
     off_t size;
     uint32_t count;
@@ -108,7 +108,7 @@ static bool keep_beside(const char *path, const char *name, const char *original
 }
 
 static bool remove_file(void *context, const char *path, const char *name) {
-    struct removal *r = context;
+    struct corpus_removal *r = context;
     struct stat status;
     if (stat(path, &status) != 0 || status.st_size != r->size) return true;
     if (r->original != NULL && !have_same_bytes(path, r->original)) return true;
@@ -117,7 +117,7 @@ static bool remove_file(void *context, const char *path, const char *name) {
     return true;
 }
 
-static uint32_t remove_files(const char *directory, struct removal removal) {
+static uint32_t remove_files(const char *directory, struct corpus_removal removal) {
     static const char *const subdirectories[] = {"choices", "actions"};
     for (size_t i = 0; i < sizeof subdirectories / sizeof subdirectories[0]; i++) {
         char path[PATH_MAX];
@@ -131,9 +131,9 @@ static uint32_t remove_files(const char *directory, struct removal removal) {
 bool corpus_remove_copies(const char *directory, const char *failing) {
     struct stat status;
     return stat(failing, &status) == 0 &&
-           remove_files(directory, (struct removal){failing, status.st_size, 0}) > 0;
+           remove_files(directory, (struct corpus_removal){failing, status.st_size, 0}) > 0;
 }
 
 uint32_t corpus_clean(const char *directory) {
-    return remove_files(directory, (struct removal){0});
+    return remove_files(directory, (struct corpus_removal){0});
 }

@@ -19,14 +19,14 @@
 /* The file name of each target, and its subdirectory of the corpus. */
 static const struct {
     const char *program, *corpus;
-} targets[FUZZER_TARGETS] = {
-    [FUZZER_PLANS] = {"fuzz_cluster", "choices"}, [FUZZER_ACTIONS] = {"fuzz_actions", "actions"}};
+} fuzzer_targets[FUZZER_TARGETS] = {[FUZZER_PLANS] = {"fuzz_cluster", "choices"},
+                                    [FUZZER_ACTIONS] = {"fuzz_actions", "actions"}};
 
 /* ---- starting ---- */
 
 /* ./dev fuzz creates the link `libfuzzer`. The targets in `fuzz` may only replay files. */
 static bool find_target(enum fuzzer_target target, char path[PATH_MAX]) {
-    const char *program = targets[target].program;
+    const char *program = fuzzer_targets[target].program;
     if (executable_relative_path(path, "libfuzzer/%s", program) && access(path, X_OK) == 0)
         return true;
     if (executable_relative_path(path, "fuzz/%s", program) && access(path, X_OK) == 0) return true;
@@ -54,8 +54,8 @@ struct arguments {
     size_t count;
 };
 
-__attribute__((format(printf, 2, 3))) static void add(struct arguments *a, const char *format,
-                                                      ...) {
+__attribute__((format(printf, 2, 3))) static void add_argument(struct arguments *a,
+                                                               const char *format, ...) {
     char *item = NULL;
     va_list values;
     va_start(values, format);
@@ -82,11 +82,12 @@ static void add_libfuzzer_options(struct arguments *a, const struct fuzzer_optio
         /* Resolving the names of new functions would start llvm-symbolizer. */
         "-print_funcs=0"};
     enum { PLAN_SIZE_MAX = 3000 }; /* With its request. */
-    for (size_t i = 0; i < sizeof fixed / sizeof fixed[0]; i++) add(a, "%s", fixed[i]);
-    add(a, "-max_len=%zu",
-        options->target == FUZZER_ACTIONS ? NEAR_INPUT_MAX
-                                          : PLAN_SIZE_MAX + strlen(options->campaign->impl->name));
-    add(a, "-seed=%u", options->seed);
+    for (size_t i = 0; i < sizeof fixed / sizeof fixed[0]; i++) add_argument(a, "%s", fixed[i]);
+    add_argument(a, "-max_len=%zu",
+                 options->target == FUZZER_ACTIONS
+                     ? NEAR_INPUT_MAX
+                     : PLAN_SIZE_MAX + strlen(options->campaign->impl->name));
+    add_argument(a, "-seed=%u", options->seed);
 }
 
 static void add_ignored(struct arguments *a, const struct ignored *ignored) {
@@ -94,31 +95,31 @@ static void add_ignored(struct arguments *a, const struct ignored *ignored) {
         char signature[IGNORED_SIGNATURE_SIZE];
         struct text t = text_begin(signature, sizeof signature);
         ignored_add_signature(&t, ignored->items[i]);
-        if (ignored->items[i].message == IGNORED_OUTSIDE_PAPER) add(a, "--check=paper");
-        else add(a, "--ignore=%s", signature);
+        if (ignored->items[i].message == IGNORED_OUTSIDE_PAPER) add_argument(a, "--check=paper");
+        else add_argument(a, "--ignore=%s", signature);
     }
 }
 
 static void add_target_options(struct arguments *a, const struct fuzzer_options *options) {
     char request[INPUT_REQUEST_SIZE];
     input_request_format(options->campaign, request);
-    add(a, "--build=%s", build_id);
-    add(a, "--node=%s", options->campaign->impl->name);
-    add(a, "--request=%s", request);
+    add_argument(a, "--build=%s", build_id);
+    add_argument(a, "--node=%s", options->campaign->impl->name);
+    add_argument(a, "--request=%s", request);
     for (int i = 0; i < CHECK_COUNT && options->campaign->enabled != CHECK_ALL; i++)
-        if (options->campaign->enabled >> i & 1) add(a, "--check=%s", check_table[i].name);
+        if (options->campaign->enabled >> i & 1) add_argument(a, "--check=%s", check_table[i].name);
     add_ignored(a, &options->campaign->ignored);
-    if (options->has_named_starts) add(a, "--named");
-    if (options->keeps_going) add(a, "--keep-going");
-    if (options->other_fuzzers > 0) add(a, "--beside=%u", options->other_fuzzers);
+    if (options->has_named_starts) add_argument(a, "--named");
+    if (options->keeps_going) add_argument(a, "--keep-going");
+    if (options->other_fuzzers > 0) add_argument(a, "--beside=%u", options->other_fuzzers);
     for (size_t i = 0; i < options->accepted_count; i++) {
         const struct fuzzer_accepted *accepted = &options->accepted[i];
         char conditions[2 * KNOWN_LINE_MAX];
         struct text t = text_begin(conditions, sizeof conditions);
-        add(a, "--accept=%s", accepted->pattern);
+        add_argument(a, "--accept=%s", accepted->pattern);
         if (accepted->conditions != NULL) conditions_print(accepted->conditions, &t);
-        if (t.length > 0) add(a, "--when=%s", conditions);
-        if (accepted->is_harmless) add(a, "--harmless");
+        if (t.length > 0) add_argument(a, "--when=%s", conditions);
+        if (accepted->is_harmless) add_argument(a, "--harmless");
     }
 }
 
@@ -135,9 +136,9 @@ bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options) {
     if (!find_target(options->target, path)) return false;
     const char *prefix = options->corpus[0] == '-' ? "./" : ""; /* It must not look like a flag. */
     struct arguments a = {0};
-    add(&a, "%s", path);
-    add(&a, "%s%s/%s/", prefix, options->corpus, targets[options->target].corpus);
-    add(&a, "-artifact_prefix=%s%s/failing/", prefix, options->corpus);
+    add_argument(&a, "%s", path);
+    add_argument(&a, "%s%s/%s/", prefix, options->corpus, fuzzer_targets[options->target].corpus);
+    add_argument(&a, "-artifact_prefix=%s%s/failing/", prefix, options->corpus);
     add_libfuzzer_options(&a, options);
     add_target_options(&a, options);
     /* Most of libFuzzer's start-up is page faults in its tables, and huge pages halve that time. */

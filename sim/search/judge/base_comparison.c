@@ -87,7 +87,7 @@ static void free_example(struct finding *f) {
 
 /* ---- examining a seed ---- */
 
-static void fail(struct comparer *c, const char *operation) {
+static void fail_comparison(struct comparer *c, const char *operation) {
     c->has_failed = true;
     if (interrupt_signal) return;
     os_error_print("%s", operation);
@@ -104,7 +104,7 @@ static enum base_answer ask_base(struct comparer *c, struct compared *row,
     if (text != NULL && scenario_parse(text, strlen(text), &scenario, &errors)) {
         const struct base_replay replay = {
             .base = c->paired->base_campaign, .scenario = &scenario, .outcome = &e->outcome};
-        if (!base_replay_run(&replay, &result)) fail(c, "replay a scenario on the base");
+        if (!base_replay_run(&replay, &result)) fail_comparison(c, "replay a scenario on the base");
         scenario_free(&scenario);
     }
     count_work(c, row, result.steps * node_facts(c->paired->base_campaign->impl)->event_cost_us);
@@ -183,7 +183,7 @@ static void search_base(struct comparer *c, struct compared *row) {
     const struct option_values options = paired_campaign_options(c->paired, row->seed);
     if (!base_search_run(c->paired->base_campaign, row->seed, &options, row->signature, &is_found,
                          &work))
-        fail(c, "search the base");
+        fail_comparison(c, "search the base");
     count_work(c, row, work);
     row->searches += !c->has_failed;
     row->search_hits += is_found;
@@ -319,7 +319,7 @@ static bool wants_benchmarks(const struct comparer *c) {
            !differential_has_new_hang(&c->paired->differential);
 }
 
-static void run_benchmarks(struct comparer *c) {
+static void compare_benchmarks(struct comparer *c) {
     struct run_findings *s = c->findings;
     struct paired_campaign *paired = c->paired;
     struct benchmark_pairs *pairs = &paired->differential.benchmarks;
@@ -328,7 +328,7 @@ static void run_benchmarks(struct comparer *c) {
     const char **old = differential_base_signatures(&paired->differential);
     if (!benchmark_pairs_run(paired->campaign, paired->base_campaign, paired->seeds, has_ended(c),
                              old, pairs))
-        fail(c, "run the recovery benchmarks");
+        fail_comparison(c, "run the recovery benchmarks");
     free((void *)old);
     for (size_t i = 0; i < pairs->count; i++) {
         struct benchmark_pair *p = &pairs->items[i];
@@ -349,13 +349,13 @@ static void on_finding(void *context, const struct campaign *campaign,
     run_findings_take(c->findings, campaign, outcome, origin);
 }
 
-static void on_killed(void *context, uint64_t seed, int signal_number) {
+static void on_pair_killed(void *context, uint64_t seed, int signal_number) {
     const struct campaign_watcher *w = ((const struct comparer *)context)->outer;
     w->killed(w->context, seed, signal_number);
 }
 
-static void on_progress(void *context, const struct campaign *campaign, const struct tally *tally,
-                        double seconds) {
+static void on_pair_progress(void *context, const struct campaign *campaign,
+                             const struct tally *tally, double seconds) {
     const struct comparer *c = context;
     struct progress_line *line = &c->findings->line;
     uint64_t done = c->paired->seeds;
@@ -387,8 +387,8 @@ void base_comparison_run(struct run_findings *s, const struct node_impl *base_no
     campaign_set_node(&base, base_node);
     struct comparer c = {.findings = s, .paired = out, .outer = watcher};
     const struct campaign_watcher inner = {.failed = on_finding,
-                                           .killed = on_killed,
-                                           .progress = on_progress,
+                                           .killed = on_pair_killed,
+                                           .progress = on_pair_progress,
                                            .context = &c,
                                            .begins_with_trial = watcher->begins_with_trial};
     *out = (struct paired_campaign){.campaign = &o->campaign,
@@ -411,7 +411,7 @@ void base_comparison_run(struct run_findings *s, const struct node_impl *base_no
         examine_all(&c);
     }
     save_and_free_examples(&c);
-    if (is_complete && wants_benchmarks(&c)) run_benchmarks(&c);
+    if (is_complete && wants_benchmarks(&c)) compare_benchmarks(&c);
     out->result.is_interrupted = interrupt_is_external();
     out->result.findings = s->count;
     differential_conclude(&out->differential, c.nondeterministic, &out->result);

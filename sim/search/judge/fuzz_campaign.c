@@ -323,7 +323,7 @@ static void read_last_output(struct fuzzing *f, uint32_t index) {
     }
 }
 
-static void show_progress(struct fuzzing *f) {
+static void show_fuzz_progress(struct fuzzing *f) {
     char words[OUTPUT_TEXT_MAX];
     struct text t = text_begin(words, sizeof words);
     struct fuzzer_totals totals = count_totals(f);
@@ -371,7 +371,7 @@ static void run_fuzzers(struct fuzzing *f) {
         bool is_running = poll_fuzzers(f);
         if (!is_running && f->started == all) break;
         if (!is_running || clock_seconds() > f->begin + head_start_seconds(f)) wanted = all;
-        if (!f->options->is_quiet && progress_line_is_due(&f->line)) show_progress(f);
+        if (!f->options->is_quiet && progress_line_is_due(&f->line)) show_fuzz_progress(f);
     }
     stop_fuzzers(f);
     for (uint32_t i = 0; i < f->started; i++) read_last_output(f, i);
@@ -381,7 +381,7 @@ static void run_fuzzers(struct fuzzing *f) {
 /* ---- the result ---- */
 
 /* Adds the reasons, other than findings, for which fuzzing does not pass. */
-static void check_result(struct fuzzing *f, uint32_t lost) {
+static void check_fuzz_result(struct fuzzing *f, uint32_t lost) {
     struct store_error error;
     struct verdict *v = f->verdict;
     const struct fuzzer_totals totals = count_totals(f);
@@ -402,7 +402,7 @@ static void check_result(struct fuzzing *f, uint32_t lost) {
                     : "no run was completed; try a longer --time");
 }
 
-static void conclude(struct fuzzing *f) {
+static void conclude_fuzzing(struct fuzzing *f) {
     const struct common_options *o = f->options;
     const struct fuzzer_totals totals = count_totals(f);
     struct verdict *v = f->verdict;
@@ -437,8 +437,8 @@ static void fuzz(struct fuzzing *f) {
     f->printer->begin(o, f->starts);
     if (!is_near(f) || f->starts->fitting > 0) run_fuzzers(f);
     uint32_t lost = corpus_clean(f->corpus);
-    check_result(f, lost);
-    conclude(f);
+    check_fuzz_result(f, lost);
+    conclude_fuzzing(f);
     finding_table_sort(&f->groups);
     const struct fuzz_summary summary = {
         .starts = f->starts,

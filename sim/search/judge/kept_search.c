@@ -190,8 +190,8 @@ static void take_failure(void *context, const struct campaign *c, const struct o
     s->options.campaign.keep_going = s->found < s->count && s->failures < FAILURES_MAX;
 }
 
-static void show_progress(void *context, const struct campaign *c, const struct tally *tally,
-                          double seconds) {
+static void show_search_progress(void *context, const struct campaign *c, const struct tally *tally,
+                                 double seconds) {
     struct search *s = context;
     (void)seconds;
     if (!s->options.is_quiet && progress_line_is_due(&s->findings.line))
@@ -209,7 +209,7 @@ static bool search(struct search *s, const struct finding_printer *printer,
         c->known->entries[i].seed_count = 0; /* They are those of another campaign. */
     run_findings_begin(&s->findings, &s->options, printer, verdict);
     const struct campaign_watcher watcher = {
-        .failed = take_failure, .progress = show_progress, .context = s};
+        .failed = take_failure, .progress = show_search_progress, .context = s};
     campaign_run(c, &watcher, &result);
     progress_line_clear(&s->findings.line);
     if (c->known != NULL) run_findings_test_conditions(&s->findings);

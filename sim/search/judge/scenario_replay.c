@@ -129,7 +129,7 @@ static void read_files(struct scenario_replay *s) {
 
 /* ---- results ---- */
 
-static enum exit_code code_of(const struct job_result *failure) {
+static enum exit_code code_of_replay(const struct job_result *failure) {
     if (failure->has_died) return EXIT_VIOLATED;
     bool is_undecided = failure->play.outcome == PLAY_UNDECIDED;
     if (failure->play.outcome == PLAY_VIOLATED) return exit_code_of(&failure->outcome);
@@ -216,13 +216,14 @@ static struct scenario_report report_of(const struct scenario_replay *s, const s
                                     .is_verbose = s->options->is_verbose};
 }
 
-static void conclude(struct scenario_replay *s, struct scenario_report report) {
+static void conclude_replay(struct scenario_replay *s, struct scenario_report report) {
     const struct common_options *o = s->options;
     const struct batch_result *result = report.result;
     if (result->failure == NULL) s->verdict->counts.passed++;
     else
-        verdict_add_failure(s->verdict, report.nondeterminism != NULL ? EXIT_NONDETERMINISTIC
-                                                                      : code_of(result->failure));
+        verdict_add_failure(s->verdict, report.nondeterminism != NULL
+                                            ? EXIT_NONDETERMINISTIC
+                                            : code_of_replay(result->failure));
     if (report.nondeterminism != NULL)
         output_remark("nondeterminism: the same scenario and seed gave two results");
     if (expects_failure(report.job)) s->verdict->failed_option = NULL;
@@ -265,7 +266,7 @@ static void on_finished(void *context, size_t job, const struct batch_result *pl
     }
     if (o->has_trace) tracing_end(&s->tracing, o);
     if (assumption != NULL) report_skip(s, report.path, report.job, assumption);
-    else if (!kept_search_is_needed(o, report.job, result)) conclude(s, report);
+    else if (!kept_search_is_needed(o, report.job, result)) conclude_replay(s, report);
     else s->claims[s->claim_count++] = (struct kept_claim){.job = report.job, .result = *result};
 }
 
@@ -277,7 +278,7 @@ static bool conclude_kept_tests(struct scenario_replay *s) {
         struct scenario_report report = report_of(s, claim->job, &claim->result);
         report.campaign_seeds = claim->seeds;
         report.missed_case = claim->missed_case;
-        if (claim->is_decided || claim->failure != NULL) conclude(s, report);
+        if (claim->is_decided || claim->failure != NULL) conclude_replay(s, report);
         free(claim->failure);
     }
     return is_done;

@@ -27,7 +27,8 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     ((struct server_trial *)self)->has_written = c->kv->write_count > 0;
 }
 
-static void conclude(struct observer *self, const struct cluster *c, const struct run_result *r) {
+static void conclude_trial(struct observer *self, const struct cluster *c,
+                           const struct run_result *r) {
     struct server_trial *t = (struct server_trial *)self;
     (void)r;
     FOR_EACH_NODE (id, cluster_ids(c))
@@ -98,7 +99,7 @@ bool server_trial_run(const struct campaign *c, struct campaign_watcher *watcher
     struct server_trial *t = exit_if_null(shared_memory_new(sizeof *t));
     t->observer.observe = observe;
     job.observer = &t->observer;
-    job.conclude = conclude;
+    job.conclude = conclude_trial;
     const bool has_run = job_run_shared(&job, &t->result);
     result->is_failed = !has_run && !interrupt_signal;
     result->error = os_error;

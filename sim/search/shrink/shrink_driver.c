@@ -22,13 +22,13 @@ static void run_in_child(void *context) {
 }
 
 static bool start_child(struct shrink_driver *r) {
-    enum { HANG_SECONDS = 60 };
+    enum { SHRINK_HANG_SECONDS = 60 };
     const uint32_t hang_seconds = r->input.hang_seconds;
     r->process =
         (struct subprocess){.work = run_in_child,
                             .context = r,
                             .progress = &r->state->progress,
-                            .hang_seconds = hang_seconds != 0 ? hang_seconds : HANG_SECONDS,
+                            .hang_seconds = hang_seconds != 0 ? hang_seconds : SHRINK_HANG_SECONDS,
                             .is_quiet = true};
     return supervisor_start(&r->process);
 }

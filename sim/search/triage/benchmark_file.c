@@ -10,8 +10,8 @@
 #include "search/compare/benchmark_scenario.h"
 
 /* Adds the path of the file to the command. */
-static bool save_run(const struct common_options *o, struct benchmark_choice run, bool is_checked,
-                     struct text *command) {
+static bool save_benchmark_run(const struct common_options *o, struct benchmark_choice run,
+                               bool is_checked, struct text *command) {
     char path[PATH_MAX];
     struct scenario scenario;
     struct store_error error;
@@ -34,7 +34,7 @@ char *benchmark_save(const struct common_options *o, const struct benchmark_choi
     text_add_quoted(&t, o->program);
     text_add(&t, " replay");
     for (size_t i = 0; i < count; i++)
-        if (!save_run(o, runs[i], is_checked, &t)) return NULL;
+        if (!save_benchmark_run(o, runs[i], is_checked, &t)) return NULL;
     repro_add_node(o->campaign.impl, &t);
     /* Only a single scenario can be traced. */
     text_add(&t, "%s %s", is_checked ? " --expect pass" : "", count == 1 ? "--trace" : "-v");

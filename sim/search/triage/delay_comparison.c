@@ -20,7 +20,8 @@ struct delay_list {
     } items[DELAYS_MAX];
 };
 
-static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
+static void observe_delays(struct observer *self, const struct cluster *c,
+                           const struct performed *p) {
     struct delay_list *list = (struct delay_list *)self;
     if (c->steps > list->last_step) return;
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
@@ -39,7 +40,7 @@ static bool collect(const struct campaign *c, uint64_t seed, const struct seed_l
     struct campaign campaign = *c;
     campaign.after = *after;
     struct job job = job_of_seed(&campaign, seed, NULL);
-    out->observer.observe = observe;
+    out->observer.observe = observe_delays;
     job.observer = &out->observer;
     job.is_quiet = true;
     return job_run(&job, &result);

@@ -259,7 +259,7 @@ static bool choose_path(const struct fuzz_finding *f, const struct common_option
     }
 }
 
-static bool save_run(const struct fuzz_finding *f, const char *origin, const char *path) {
+static bool save_fuzzed_run(const struct fuzz_finding *f, const char *origin, const char *path) {
     struct saved_run a;
     struct saved_run_error error;
     if (!run_record_describe(f->record, NULL, &f->file.run, &f->outcome, origin, &a)) return false;
@@ -300,8 +300,9 @@ bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
         found.changes = f->exported.changes;
     }
     char path[PATH_MAX], command[OUTPUT_COMMAND_MAX];
-    const bool is_saved = choose_path(f, o, path) &&
-                          (is_plan ? save_run(f, found.origin, path) : save_actions(f, path));
+    const bool is_saved =
+        choose_path(f, o, path) &&
+        (is_plan ? save_fuzzed_run(f, found.origin, path) : save_actions(f, path));
     struct text again = text_begin(command, sizeof command);
     if (is_plan) {
         finding_set(&found.saved_run, is_saved ? path : f->input.path);

@@ -23,7 +23,7 @@ struct dump {
 };
 static struct dump *dump; /* It is in shared memory. */
 
-static bool fail(const char *path, int error) {
+static bool fail_to_dump(const char *path, int error) {
     snprintf(dump->error.text, sizeof dump->error.text, "%.200s: %s", path, strerror(error));
     return false;
 }
@@ -53,13 +53,13 @@ static bool copy_file(struct files *files, const char *from, size_t size, const 
 /* `path` is a real one. From `root` on, it is also that on the node's disk. */
 static bool copy_directory(struct files *files, const char *path, size_t root) {
     char name[NAME_MAX + 1], child[PATH_MAX];
-    if (mkdir(path, 0777) != 0) return fail(path, errno);
+    if (mkdir(path, 0777) != 0) return fail_to_dump(path, errno);
     for (uint32_t i = 0;
          files_list(files, strlen(path) > root ? path + root : ".", i, name, sizeof name) > 0;
          i++) {
         struct host_stat about = {0};
         if (snprintf(child, sizeof child, "%s/%s", path, name) >= PATH_MAX)
-            return fail(path, ENAMETOOLONG);
+            return fail_to_dump(path, ENAMETOOLONG);
         files_stat(files, child + root, &about);
         if (about.is_directory ? !copy_directory(files, child, root)
                                : !copy_file(files, child + root, about.size, child))

@@ -32,7 +32,7 @@ static void name_file(struct recheck *r, const struct common_options *o) {
     text_add(&path, "-%08" PRIx32 ".failures", (uint32_t)XXH3_64bits(options, strlen(options)));
 }
 
-static void add_scenario(struct recheck *r, uint64_t seed, const char *name) {
+static void add_rechecked_scenario(struct recheck *r, uint64_t seed, const char *name) {
     for (size_t i = 0; i < r->count; i++)
         if (strcmp(r->scenarios[i].name, name) == 0) return;
     if (r->count == RECHECK_SCENARIOS_MAX)
@@ -56,7 +56,7 @@ static bool read_line(struct recheck *r, char *line) {
         return rest[0] == 0;
     }
     if (rest[0] != ' ' || rest[1] == 0 || strchr(rest, '/') != NULL) return false;
-    add_scenario(r, seed, rest + 1);
+    add_rechecked_scenario(r, seed, rest + 1);
     return true;
 }
 
@@ -79,7 +79,7 @@ void recheck_add(struct recheck *r, uint64_t seed, const char *scenario) {
     if (r->path[0] == 0) return;
     if (!r->has_failed || seed > r->seed) r->seed = seed;
     r->has_failed = r->is_changed = true;
-    if (scenario != NULL) add_scenario(r, seed, strrchr(scenario, '/') + 1);
+    if (scenario != NULL) add_rechecked_scenario(r, seed, strrchr(scenario, '/') + 1);
 }
 
 void recheck_end(const struct recheck *r, struct verdict *v) {

@@ -66,7 +66,7 @@ static bool next_trial(void *context, void *state) {
     return needs_trial(m->out, m->work);
 }
 
-static void run_trial(void *context, void *state) {
+static void run_reliability_trial(void *context, void *state) {
     struct job job = ((const struct measurement *)context)->job;
     job.first = job.last = ((const struct job_result *)state)->seed;
     subprocess_set_quiet(true);
@@ -104,7 +104,7 @@ static bool run_trials(struct measurement *m, bool isolates_trials) {
                                               .state_size = sizeof(struct job_result),
                                               .context = m,
                                               .next = next_trial,
-                                              .run = run_trial,
+                                              .run = run_reliability_trial,
                                               .crashed = record_crash,
                                               .merge = count_trial});
     progress_line_clear(&m->line);

@@ -183,7 +183,8 @@ static bool passes_as_command(const struct repetition *r, struct run_end *out) {
     return trial_process_passes(&subject, out);
 }
 
-static bool repeat(struct repetition *r, const struct outcome_origin *origin, enum saving saving) {
+static bool repeat_run(struct repetition *r, const struct outcome_origin *origin,
+                       enum saving saving) {
     static struct job_result again;
     struct outcome *outcome = &r->finding->outcome;
     if (!execute(r, outcome, saving != SAVE_NOTHING, &again)) {
@@ -209,7 +210,7 @@ static bool repeat(struct repetition *r, const struct outcome_origin *origin, en
 
 /* ---- diagnosing ---- */
 
-static void diagnose(struct repetition *r, const struct outcome_origin *origin) {
+static void diagnose_repetition(struct repetition *r, const struct outcome_origin *origin) {
     const struct divergence *d = &r->finding->outcome.divergence;
     const char *signature = d->first.signature[0] != 0 ? d->first.signature : d->second.signature;
     r->divergences++;
@@ -229,7 +230,7 @@ static void diagnose(struct repetition *r, const struct outcome_origin *origin) 
 }
 
 /* The finding gets a command only if nothing suggests that it might pass. */
-static void describe_run(const struct repetition *r, struct finding *f) {
+static void describe_repetition(const struct repetition *r, struct finding *f) {
     const struct campaign *c = &r->options->campaign;
     char command[OUTPUT_COMMAND_MAX];
     struct text again = text_begin(command, sizeof command);
@@ -251,10 +252,10 @@ bool repetition_run(struct repetition *r, const struct outcome *outcome,
     r->finding = out;
     if (outcome->divergence.is_found || (saving == SAVE_NOTHING && r->divergences == 0))
         show_worker_run(r, origin);
-    else is_done = repeat(r, origin, saving);
+    else is_done = repeat_run(r, origin, saving);
     drop_records(r);
-    if (out->outcome.divergence.is_found) diagnose(r, origin);
-    describe_run(r, out);
+    if (out->outcome.divergence.is_found) diagnose_repetition(r, origin);
+    describe_repetition(r, out);
     r->finding = NULL;
     return is_done;
 }

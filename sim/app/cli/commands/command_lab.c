@@ -47,8 +47,8 @@ static bool is_among(const struct given_option *given, const char *const *names)
 }
 
 /* `output` receives the options with which `raftsim run` tests the node, one in each line. */
-static enum exit_code build(const struct options *o, const char *sdk, const char *directory,
-                            char output[BUILD_OUTPUT_SIZE]) {
+static enum exit_code build_lab(const struct options *o, const char *sdk, const char *directory,
+                                char output[BUILD_OUTPUT_SIZE]) {
     struct words w = {0};
     add(&w, "%s/lab/build.sh", sdk);
     add(&w, "%s", o->common.program);
@@ -101,6 +101,6 @@ enum exit_code command_lab(const struct options *o) {
     }
     closedir(readable);
     char output[BUILD_OUTPUT_SIZE];
-    enum exit_code code = build(o, sdk, directory, output);
+    enum exit_code code = build_lab(o, sdk, directory, output);
     return code == EXIT_PASSED ? become_run(o, output) : code;
 }

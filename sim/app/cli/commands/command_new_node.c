@@ -27,7 +27,7 @@
 #include "commands.h"
 
 static const char *const languages[] = {"c", "cpp", "rust", "go", "python", "java", "server"};
-enum { LANGUAGE_COUNT = sizeof languages / sizeof languages[0] };
+enum { TEMPLATE_LANGUAGE_COUNT = sizeof languages / sizeof languages[0] };
 
 /* ---- copying ---- */
 
@@ -175,7 +175,8 @@ static bool create_project(const char *language, const char *project, struct tex
 
 /* Prints the commands of the README, as they are typed in the new directory. A project's test finds
  * a program that is not on the PATH through the variable RAFTSIM. */
-static void print_commands(const char *project, const char *program, const char *first_commands) {
+static void print_next_commands(const char *project, const char *program,
+                                const char *first_commands) {
     static const char own[] = "$ raftsim ";
     char line[PATH_MAX], path[PATH_MAX], word[4 * PATH_MAX];
     struct text quoted = text_begin(word, sizeof word);
@@ -195,7 +196,7 @@ static void print_commands(const char *project, const char *program, const char 
 }
 
 enum exit_code command_new_node(const struct options *o) {
-    for (size_t i = 0; i < LANGUAGE_COUNT; i++) {
+    for (size_t i = 0; i < TEMPLATE_LANGUAGE_COUNT; i++) {
         if (strcmp(languages[i], o->files[0]) != 0) continue;
         if (o->has_threads && strcmp(languages[i], "cpp") != 0 &&
             strcmp(languages[i], "java") != 0) {
@@ -206,7 +207,7 @@ enum exit_code command_new_node(const struct options *o) {
         snprintf(sdk, sizeof sdk, "%s%s", languages[i], o->has_threads ? "/threads" : "");
         struct text commands = text_begin(first_commands, sizeof first_commands);
         if (!create_project(sdk, o->files[1], &commands)) return EXIT_USAGE;
-        print_commands(o->files[1], o->common.program, first_commands);
+        print_next_commands(o->files[1], o->common.program, first_commands);
         return EXIT_PASSED;
     }
     output_remark("unknown language '%s': expected c, cpp, rust, go, python, java or server",

@@ -31,7 +31,7 @@ static bool check_base(const struct options *o) {
     return true;
 }
 
-static bool check_options(const struct options *o) {
+static bool check_run_options(const struct options *o) {
     bool has_after = o->common.campaign.after.range_count > 0;
     const char *single = o->common.has_trace        ? "--trace"
                          : o->common.export != NULL ? "--export"
@@ -76,7 +76,7 @@ enum exit_code command_run(const struct options *o) {
     enum exit_code code =
         known_policy_replay(&o->common, &known, o->common.campaign.impl, &verdict);
     if (code == EXIT_PASSED)
-        code = check_options(o) ? campaign_session_run(&common, own, &verdict) : EXIT_USAGE;
+        code = check_run_options(o) ? campaign_session_run(&common, own, &verdict) : EXIT_USAGE;
     verdict_free(&verdict);
     known_free(&known);
     return code;

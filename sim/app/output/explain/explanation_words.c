@@ -159,7 +159,7 @@ static void look_up_form(struct lookup *l, const struct grammar_row *row, bool *
     line_wrap_print(stdout, line, INDENT, WIDTH);
 }
 
-static bool look_up(struct lookup l, const char *word) {
+static bool look_up_word(struct lookup l, const char *word) {
     bool has_heading = false;
     normalize(word, strlen(word), text_begin(l.word, sizeof l.word));
     l.distance = strlen(l.word) < 6 ? 2 : 3;
@@ -173,9 +173,9 @@ static bool look_up(struct lookup l, const char *word) {
 }
 
 bool explanation_print_word(const char *word, bool follows_text) {
-    return look_up((struct lookup){.follows_text = follows_text}, word);
+    return look_up_word((struct lookup){.follows_text = follows_text}, word);
 }
 
 void explanation_suggest_word(const char *word, struct text *out) {
-    look_up((struct lookup){.similar = out}, word);
+    look_up_word((struct lookup){.similar = out}, word);
 }

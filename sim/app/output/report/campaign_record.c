@@ -75,7 +75,7 @@ static void put_compared(struct record *r, const struct differential *d, enum di
     }
 }
 
-static void put_known(struct record *r, const struct known_list *list) {
+static void record_known(struct record *r, const struct known_list *list) {
     for (size_t i = 0; list != NULL && i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
         if (e->count == 0) continue;
@@ -91,7 +91,7 @@ static void put_signatures(struct record *r, const struct summary *s) {
     put_failed(r, d);
     for (enum diff_status status = 0; d != NULL && status < DIFF_COUNT; status++)
         put_compared(r, d, status);
-    if (s != NULL) put_known(r, s->campaign->known);
+    if (s != NULL) record_known(r, s->campaign->known);
     json_close(&r->json);
 }
 
@@ -129,7 +129,7 @@ static void put_verdict(struct json_writer *w, const struct summary *s, const st
     put_caveats(w, &b);
 }
 
-static void put_faults(struct json_writer *w, const struct tally *t) {
+static void record_faults(struct json_writer *w, const struct tally *t) {
     static const struct {
         const char *name;
         enum coverage_point first, last;
@@ -165,7 +165,7 @@ static void put_totals(struct json_writer *w, const struct summary *s, const str
     put_buffer(w, "coverage", &b);
     claims_print_unchecked(output_buffer_begin(&b), &v->claims, true);
     put_buffer(w, "unchecked", &b);
-    put_faults(w, &s->result->tally);
+    record_faults(w, &s->result->tally);
     json_put_string(w, "build", s->build);
     json_put_uint(w, "runs", s->result->tally.runs);
     recovery_times_put(w, &s->result->tally.recovery);

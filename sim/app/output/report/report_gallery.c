@@ -20,7 +20,7 @@
 #include "run/scenario/scenario_file.h"
 
 /* All strings are owned. */
-struct entry {
+struct gallery_item {
     char *file; /* The scenario. */
     char *path, *group,
         *name; /* From the directory: "election/a.html", "election", "election/a.scn" */
@@ -31,7 +31,7 @@ struct site {
     const struct gallery_input *input;
     struct gallery_guide guide;
     struct picture *picture; /* Shared with the child that replays. */
-    struct entry *entries;
+    struct gallery_item *entries;
     size_t count;
     size_t unreadable; /* Files that were left out, each with an error message. */
 };
@@ -53,19 +53,19 @@ static char *covers_of(const struct scenario *s) {
 }
 
 static bool read_entry(const struct site *site, const char *file, const struct scenario *scenario,
-                       struct entry *out) {
+                       struct gallery_item *out) {
     const char *name = file + strlen(site->input->directory);
     char path[PATH_MAX];
     name += strspn(name, "/");
     path_beside(name, strcmp(name, "index.scn") == 0 ? "-story.html" : ".html", path, sizeof path);
     const char *slash = strrchr(name, '/');
-    *out = (struct entry){.file = strdup(file),
-                          .path = strdup(path),
-                          .group = strndup(name, slash == NULL ? 0 : (size_t)(slash - name)),
-                          .name = strdup(name),
-                          .title = head_of(scenario, FORM_TITLE, name),
-                          .reference = head_of(scenario, FORM_REFERENCE, ""),
-                          .covers = covers_of(scenario)};
+    *out = (struct gallery_item){.file = strdup(file),
+                                 .path = strdup(path),
+                                 .group = strndup(name, slash == NULL ? 0 : (size_t)(slash - name)),
+                                 .name = strdup(name),
+                                 .title = head_of(scenario, FORM_TITLE, name),
+                                 .reference = head_of(scenario, FORM_REFERENCE, ""),
+                                 .covers = covers_of(scenario)};
     return out->file != NULL && out->path != NULL && out->group != NULL && out->name != NULL &&
            out->title != NULL && out->reference != NULL && out->covers != NULL;
 }
@@ -94,7 +94,7 @@ static bool add_entry(struct site *site, const char *file) {
 
 static void free_site(struct site *site) {
     for (size_t i = 0; i < site->count; i++) {
-        struct entry *s = &site->entries[i];
+        struct gallery_item *s = &site->entries[i];
         free(s->file), free(s->path), free(s->group), free(s->name), free(s->title);
         free(s->reference), free(s->covers), free(s->outcome), free(s->picture);
     }
@@ -108,7 +108,7 @@ static size_t stem_length(const char *name) {
 }
 
 /* Without the extension, "figure-8.scn" comes before its variant "figure-8-safe.scn". */
-static int compare_names(const char *a, const char *b) {
+static int compare_gallery_names(const char *a, const char *b) {
     const size_t length_a = stem_length(a), length_b = stem_length(b);
     const int order = strncmp(a, b, length_a < length_b ? length_a : length_b);
     if (order != 0) return order;
@@ -119,11 +119,11 @@ static int compare_places(const struct gallery_guide *g, const char *a, const ch
     size_t place_a = gallery_guide_place(g, a, strlen(a));
     size_t place_b = gallery_guide_place(g, b, strlen(b));
     if (place_a != place_b) return place_a < place_b ? -1 : 1;
-    return compare_names(a, b);
+    return compare_gallery_names(a, b);
 }
 
 static int compare_entries(const void *a, const void *b, void *guide) {
-    const struct entry *left = a, *right = b;
+    const struct gallery_item *left = a, *right = b;
     int order = compare_places(guide, left->group, right->group);
     return order != 0 ? order : compare_places(guide, left->name, right->name);
 }
@@ -179,7 +179,7 @@ static bool copy_page(const char *from, const char *path) {
 
 /* The report beside a finding's scenario also has the original run, so the site gets that one. */
 static bool write_entry(struct site *site, size_t i) {
-    struct entry *entry = &site->entries[i];
+    struct gallery_item *entry = &site->entries[i];
     struct scenario scenario;
     char path[PATH_MAX], beside[PATH_MAX];
     struct page_place place = {.path = entry->path,
@@ -213,7 +213,7 @@ static const char *about_group(const void *context, const char *group) {
 static bool write_index(const struct site *site) {
     struct gallery_entry *entries = exit_if_null(calloc(site->count, sizeof *entries));
     for (size_t i = 0; i < site->count; i++) {
-        const struct entry *s = &site->entries[i];
+        const struct gallery_item *s = &site->entries[i];
         entries[i] = (struct gallery_entry){.group = s->group,
                                             .path = s->path,
                                             .title = s->title,

@@ -11,7 +11,7 @@
 #include "reports/play/play_page.h"
 #include "run/scenario/scenario_print.h"
 
-static bool save_page(const char *path, const char *title, const char *text) {
+static bool save_play_page(const char *path, const char *title, const char *text) {
     struct store store;
     struct store_error error;
     FILE *out = store_open(&store, path, STORE_PLAY, &error);
@@ -23,8 +23,8 @@ static bool save_page(const char *path, const char *title, const char *text) {
 static bool play_scenario(const struct scenario *s, const char *path) {
     const struct statement *title = scenario_find(s, FORM_TITLE);
     char *text = exit_if_null(scenario_to_text(s));
-    bool is_saved =
-        save_page(path, title != NULL ? scenario_text(s, title->name) : "Untitled scenario", text);
+    bool is_saved = save_play_page(
+        path, title != NULL ? scenario_text(s, title->name) : "Untitled scenario", text);
     free(text);
     return is_saved;
 }
@@ -35,7 +35,7 @@ static bool play_recording(const struct shrink_input *run, const char *path) {
     struct shrink_result recorded;
     input.is_recorded_only = input.is_explained = true;
     bool is_saved = shrink_and_save(&input, NULL, &recorded) && recorded.text != NULL &&
-                    save_page(path, input.title, recorded.text);
+                    save_play_page(path, input.title, recorded.text);
     shrink_result_free(&recorded);
     return is_saved;
 }

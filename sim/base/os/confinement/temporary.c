@@ -20,7 +20,7 @@
 #include "temporary_state.h"
 #include "temporary_stream.h"
 
-static char root[PATH_MAX], outbox[PATH_MAX + 8], own[PATH_MAX + 16];
+static char root[PATH_MAX], outbox[PATH_MAX + 8], own_directory[PATH_MAX + 16];
 static pid_t creator;
 static struct subprocess cleaner;
 
@@ -127,18 +127,18 @@ void temporary_begin(void) {
 }
 
 void temporary_enter(bool has_links) {
-    char fresh[sizeof own], target[sizeof own + NAME_MAX + 1];
+    char fresh[sizeof own_directory], target[sizeof own_directory + NAME_MAX + 1];
     snprintf(fresh, sizeof fresh, "%s/node-XXXXXX", root);
     if (root[0] == 0 || mkdtemp(fresh) == NULL) return;
     const int directory = open(fresh, O_RDONLY | O_CLOEXEC);
-    DIR *former = has_links ? opendir(own) : NULL;
+    DIR *former = has_links ? opendir(own_directory) : NULL;
     for (const struct dirent *e; former != NULL && (e = readdir(former)) != NULL;) {
-        snprintf(target, sizeof target, "%s/%s", own, e->d_name);
+        snprintf(target, sizeof target, "%s/%s", own_directory, e->d_name);
         if (symlinkat(target, directory, e->d_name) != 0) continue; /* As for "." and "..". */
     }
     if (former != NULL) closedir(former);
-    temporary_set_variable("TMPDIR", strcpy(own, fresh));
-    temporary_state_watch(own, directory);
+    temporary_set_variable("TMPDIR", strcpy(own_directory, fresh));
+    temporary_state_watch(own_directory, directory);
 }
 
 bool temporary_outbox_path(const char *path, char out[PATH_MAX]) {

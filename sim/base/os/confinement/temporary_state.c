@@ -14,9 +14,9 @@
 
 #include "base/common/shortage.h"
 
-static const char purpose[] = "watch TMPDIR", *top_path;
+static const char state_purpose[] = "watch TMPDIR", *top_path;
 static int top = -1, reports = -1;
-static pid_t reader; /* A child must not take the reports of its parent. */
+static pid_t reading_process; /* A child must not take the reports of its parent. */
 static uint64_t event_count;
 
 /* Watches are scarce, so only the first one and the latest ones are kept. */
@@ -27,7 +27,7 @@ static char **path_of(int watch) {
     return watch == TOP_WATCH ? &top_copy : &latest[watch % WATCHES_MAX];
 }
 
-static void *files; /* Those of this run; see tsearch(3). */
+static void *run_files; /* Those of this run; see tsearch(3). */
 struct file {
     uint64_t first_event;
     bool has_changed, is_open;
@@ -41,11 +41,11 @@ static int compare(const void *a, const void *b) {
 
 static struct file *file_in(int watch, const char *name) {
     const size_t size = strlen(*path_of(watch)) + strlen(name) + sizeof "/";
-    struct file *key = shortage_realloc(NULL, sizeof *key + size, purpose);
+    struct file *key = shortage_realloc(NULL, sizeof *key + size, state_purpose);
     *key = (struct file){.first_event = event_count};
     snprintf(key->path, size, "%s/%s", *path_of(watch), name);
-    struct file **found = (struct file **)tsearch(key, &files, compare);
-    if (found == NULL) shortage_exit(purpose);
+    struct file **found = (struct file **)tsearch(key, &run_files, compare);
+    if (found == NULL) shortage_exit(state_purpose);
     if (*found != key) free(key);
     return *found;
 }
@@ -57,7 +57,8 @@ static void watch_tree(const char *path) {
     DIR *directory = watch >= 0 ? opendir(path) : NULL;
     if (directory == NULL) return;
     if (watch - WATCHES_MAX > TOP_WATCH) inotify_rm_watch(reports, watch - WATCHES_MAX);
-    *path_of(watch) = strcpy(shortage_realloc(*path_of(watch), strlen(path) + 1, purpose), path);
+    *path_of(watch) =
+        strcpy(shortage_realloc(*path_of(watch), strlen(path) + 1, state_purpose), path);
     for (const struct dirent *e; (e = readdir(directory)) != NULL;)
         if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
             watch_tree(file_in(watch, e->d_name)->path);
@@ -86,7 +87,7 @@ const char *temporary_state_after_event(bool is_start) {
         (event_count < EARLY_EVENTS || event_count % EARLY_EVENTS == 0) &&
         fstat(top, &status) == 0 && status.st_mtime != 0) {
         reports = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
-        reader = getpid();
+        reading_process = getpid();
         watch_tree(top_path);
     }
     static alignas(struct inotify_event) char bytes[4096];
@@ -110,10 +111,10 @@ static void forget_file(void *file) {
 
 void temporary_state_forget(void) {
     if (reports < 0) return;
-    if (reader == getpid()) temporary_state_after_event(false);
-    tdestroy(files, forget_file);
-    files = NULL;
-    if (reader == getpid()) return;
+    if (reading_process == getpid()) temporary_state_after_event(false);
+    tdestroy(run_files, forget_file);
+    run_files = NULL;
+    if (reading_process == getpid()) return;
     close(reports);
     reports = -1;
 }

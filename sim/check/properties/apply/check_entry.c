@@ -6,7 +6,7 @@
 #include "check/rules/evidence/provenance.h"
 
 /* The entry that is applied or acknowledged is the one of the chain. */
-static bool is_of_chain(const struct checks *k, const struct fact *fact) {
+static bool is_fact_of_chain(const struct checks *k, const struct fact *fact) {
     uint64_t index = fact->u.applied.index;
     if (index > k->chain.last || index <= k->tree.base) return false;
     return tree_is_entry(&k->tree, chain_at(&k->chain, index)->record, &fact->u.applied.entry);
@@ -34,11 +34,11 @@ static bool check_verdict(struct checks *k, const struct observation *o) {
 bool check_entry_apply(struct checks *k, const struct observation *o) {
     count_case(k, CASE_APPLICATION);
     if (o->fact->u.applied.index != k->nodes[o->node].applied + 1) apply_report_order(k, o);
-    if (is_of_chain(k, o->fact)) return check_verdict(k, o);
+    if (is_fact_of_chain(k, o->fact)) return check_verdict(k, o);
     apply_report_uncommitted_entry(k, o);
     return false;
 }
 
 void check_entry_answer(struct checks *k, const struct observation *o) {
-    if (!is_of_chain(k, o->fact)) apply_report_uncommitted_answer(k, o);
+    if (!is_fact_of_chain(k, o->fact)) apply_report_uncommitted_answer(k, o);
 }

@@ -96,8 +96,8 @@ static void cite_last_packet(struct checks *k, node_id leader, node_id peer, tre
 
 /* A node that is still syncing the entry is a bystander, unless the leader has heard from it since it got
  * that entry. With tasks, a status may show an entry later than a packet does. */
-static bool may_have_acknowledged(const struct checks *k, node_id leader, node_id id,
-                                  tree_id record) {
+static bool may_have_acknowledged_entry(const struct checks *k, node_id leader, node_id id,
+                                        tree_id record) {
     const struct tree_record *r = record_of(k, record);
     const struct node_shadow *n = &k->nodes[id];
     if (id == leader || !k->has_history || !sees(k, SEES_DIRECT_REPLIES)) return true;
@@ -118,7 +118,8 @@ static enum variant_id classify_copies(const struct checks *k, node_id leader, u
     for (enum variant_id kind = VARIANT_COPIES_CRASHED; kind < VARIANT_COPIES_ABSENT; kind++) {
         FOR_EACH_NODE (id, missing)
             if (missing_copy_variant(k, id, index, record) == kind &&
-                (kind != VARIANT_COPIES_UNSYNCED || may_have_acknowledged(k, leader, id, record)))
+                (kind != VARIANT_COPIES_UNSYNCED ||
+                 may_have_acknowledged_entry(k, leader, id, record)))
                 durable |= node_bit(id);
         if (cluster_is_quorum(k->cluster, QUORUM_COMMIT, members, durable)) return kind;
     }

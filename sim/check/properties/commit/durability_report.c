@@ -9,7 +9,8 @@
 #include "check/rules/shadow_members.h"
 
 /* One lost copy may be all that the node needs, so a loss comes before any other kind. */
-static enum variant_id classify_copies(const struct checks *k, node_set missing, uint64_t index) {
+static enum variant_id classify_durable_copies(const struct checks *k, node_set missing,
+                                               uint64_t index) {
     enum variant_id first = VARIANT_COPIES_ABSENT;
     FOR_EACH_NODE (id, missing) {
         enum variant_id kind =
@@ -47,7 +48,7 @@ void durability_report_electable(struct checks *k, node_id id, const struct log_
     check_fail(&k->found, MESSAGE_ELECTABLE, .node = id, .index = index, .last = key.index,
                .last_term = key.term, .entry = record_text(k, e->record).text,
                .other = e->committed.node, .other_step = e->committed.step, .reason = reason);
-    check_variant(&k->found, classify_copies(k, missing, index));
+    check_variant(&k->found, classify_durable_copies(k, missing, index));
     cite_created(k, e->record);
     cite_committed(k, index);
     check_cite(&k->found, 0, id, "no log of %s is ahead of that of n%u, whose configuration is %s",
@@ -71,7 +72,7 @@ void durability_report_witness(struct checks *k, struct witness w) {
                .last_term = w.log.term, .entry = record_text(k, e->record).text,
                .other = e->committed.node, .other_step = e->committed.step,
                .reason = missing_copies_text(k, missing | node_bit(w.node), index, e->record).text);
-    check_variant(&k->found, classify_copies(k, missing, index));
+    check_variant(&k->found, classify_durable_copies(k, missing, index));
     cite_created(k, e->record);
     cite_committed(k, index);
     FOR_EACH_NODE (voter, missing) cite_missing_copy(k, voter, index, e->record);

@@ -17,7 +17,7 @@
 static const struct log_key unknown_log = {UINT64_MAX, UINT64_MAX};
 
 /* A term below the highest one follows a crash that has lost the term. */
-static void note_request(struct prevote_shadow *p, uint64_t term, struct log_key log) {
+static void note_prevote_request(struct prevote_shadow *p, uint64_t term, struct log_key log) {
     if (term < p->term) return;
     if (term > p->term || is_below(p->best, log)) p->best = log;
     if (term > p->term) p->granted = p->received = 0;
@@ -32,9 +32,9 @@ static void note_view(struct checks *k, const struct observation *o) {
     if (after->role != NODE_PRECANDIDATE && sees(k, SEES_EVERY_PREVOTE)) return;
     if (after->term > p->term && !unseen_spans_events(k, o->node) && !o->is_first_of_incarnation)
         p->first_step = o->step->cause.step;
-    note_request(p, after->term, (struct log_key){after->last_term, after->last});
+    note_prevote_request(p, after->term, (struct log_key){after->last_term, after->last});
     if (unseen_spans_events(k, o->node) && after->term != before->term && o->changed_from != 0)
-        note_request(p, after->term, unknown_log);
+        note_prevote_request(p, after->term, unknown_log);
 }
 
 /* ---- a voter grants ---- */
@@ -62,7 +62,7 @@ void check_prevote_grant(struct checks *k, const struct observation *o) {
     k->found.reach |= REACH_PARTS;
     k->has_prevote = true;
     if (p->term > asker->term && unseen_is_behind(k, p->candidate))
-        note_request(asker, p->term, unknown_log);
+        note_prevote_request(asker, p->term, unknown_log);
     if (p->term != asker->term) return;
     if (is_willing(k, o, p, asker->best) ||
         is_exempt(k, EXEMPTION_EARLIER_PREVOTE, MESSAGE_TOO_FEW_PREVOTES,

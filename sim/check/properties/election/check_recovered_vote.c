@@ -35,7 +35,7 @@ static void check_term(struct checks *k, const struct observation *o) {
  * has then stored a vote in two writes, such as its term and its candidate, and has combined the first
  * write of a new vote with the second write of an old one. A candidate that has asked may have got the
  * vote in the event that the crash has interrupted. */
-static void check_vote(struct checks *k, const struct observation *o) {
+static void check_stored_vote(struct checks *k, const struct observation *o) {
     const struct node_view *v = o->after;
     count_case(k, CASE_RECOVERED_VOTE);
     if (v->term == 0 || v->term != k->nodes[o->node].votes.voteless_term) return;
@@ -54,7 +54,7 @@ void check_recovered_vote_step(struct checks *k, const struct observation *o) {
     struct vote_history *votes = &k->nodes[o->node].votes;
     if (votes->recovered_term != o->after->term) votes->compared_log = votes->crashed_log;
     votes->recovered_term = o->after->term;
-    check_vote(k, o);
+    check_stored_vote(k, o);
 }
 
 void check_recovered_vote_crash(struct checks *k, const struct observation *o) {

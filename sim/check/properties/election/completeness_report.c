@@ -39,8 +39,8 @@ static node_set known_voters(const struct checks *k, node_id leader, uint64_t te
 
 /* A quorum had the entry, and some voter is in it. That voter has either lost the entry, or voted
  * although it has it, or accepted it after its vote. The order of these steps shows which. */
-static void cite_election(struct checks *k, node_id leader, uint64_t term, uint64_t index,
-                          tree_id record) {
+static void cite_won_election(struct checks *k, node_id leader, uint64_t term, uint64_t index,
+                              tree_id record) {
     history_cite_victory(k, leader, term);
     FOR_EACH_NODE (id, known_voters(k, leader, term)) {
         history_cite(k, id, history_vote(k, id, term, leader));
@@ -65,7 +65,7 @@ void completeness_report_leader(struct checks *k, const struct observation *o, u
                .other = e->committed.node, .other_step = e->committed.step,
                .reason = voters != 0 ? reason.text : NULL);
     cite_committed(k, index);
-    cite_election(k, o->node, o->after->term, index, e->record);
+    cite_won_election(k, o->node, o->after->term, index, e->record);
 }
 
 void completeness_report_late_commit(struct checks *k, const struct observation *o,
@@ -77,5 +77,5 @@ void completeness_report_late_commit(struct checks *k, const struct observation 
     cite_created(k, record);
     cite_origin(k, origin_now(k, o), "committed %s at index %llu", record_text(k, record).text,
                 (unsigned long long)cluster_own_index(k->cluster, index));
-    cite_election(k, r->leader, r->term, index, record);
+    cite_won_election(k, r->leader, r->term, index, record);
 }

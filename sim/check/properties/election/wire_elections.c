@@ -232,7 +232,7 @@ static void require_complete(struct wire_checker *w, wire_id id, wire_id request
     }
 }
 
-static bool has_rival(struct wire_checker *w, const struct wire_message *m) {
+static bool has_wire_rival(struct wire_checker *w, const struct wire_message *m) {
     FOR_EACH_NODE (id, w->asked & ~node_bit(m->source))
         if (wire_ballot(w, id, m->term)->request != 0) return true;
     return false;
@@ -253,7 +253,7 @@ bool wire_judge_leadership(struct wire_checker *w, wire_id id) {
     wire_promise_term(w, id);
     if (t->leader == m->source) return true;
     const struct ballot b = *wire_ballot(w, m->source, m->term);
-    if (t->leader != 0 || has_rival(w, m)) findings_count(w->found, CASE_WIRE_RIVAL);
+    if (t->leader != 0 || has_wire_rival(w, m)) findings_count(w->found, CASE_WIRE_RIVAL);
     w->has_leader = true;
     if (t->leader != 0) {
         check_fail(w->found, MESSAGE_WIRE_TWO_LEADERS, .node = m->source, .other = t->leader,

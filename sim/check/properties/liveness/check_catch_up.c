@@ -87,7 +87,7 @@ static bool is_heartbeat(struct catch_up *u, const struct cluster *c, node_id pe
     return true;
 }
 
-static void note_packet(struct catch_up *u, const struct cluster *c, node_id peer) {
+static void note_catch_up_packet(struct catch_up *u, const struct cluster *c, node_id peer) {
     const struct node_view *v = cluster_view(c, peer);
     const bool is_first = !node_set_has(u->replied, peer);
     if (is_first) u->due[peer] = u->late_heartbeats[peer] = 0;
@@ -103,7 +103,7 @@ void check_catch_up_step(struct checks *k, const struct observation *o) {
     if (!node_set_has(c->live_quorum, o->node)) return;
     if (u->term != o->after->term) u->replied = 0;
     u->term = o->after->term;
-    if (o->step->source != 0) note_packet(u, c, o->step->source);
+    if (o->step->source != 0) note_catch_up_packet(u, c, o->step->source);
     FOR_EACH_NODE (peer, u->replied)
         if (network_is_cut(&c->network, o->node, peer)) u->replied &= ~node_bit(peer);
     if (o->step->event != NODE_TIMEOUT) return;

@@ -81,7 +81,7 @@ static void check_leader(struct checks *k, const struct observation *o) {
 /* ---- packets ---- */
 
 /* The reply of a node that is no member yet does not count when it becomes one. */
-static void note_reply(struct checks *k, const struct observation *o) {
+static void note_contact_reply(struct checks *k, const struct observation *o) {
     struct last_contact *last = &k->nodes[o->node].last_contact;
     const struct cause *cause = &o->step->cause;
     if (cause->answered_term != o->after->term) return;
@@ -135,7 +135,7 @@ void check_contact_step(struct checks *k, const struct observation *o) {
     if (o->after->role == NODE_LEADER) {
         if (is_timer || !observed_same_leader(o))
             *last = (struct last_contact){.is_delayed = is_delayed};
-        if (cause->source != 0) note_reply(k, o);
+        if (cause->source != 0) note_contact_reply(k, o);
     } else if (!is_follower(o) || o->step->effects->timer != NODE_TIMER_KEEP) {
         last->leader = 0;
     } else if (unseen_is_reply_to_leader(k, o)) {

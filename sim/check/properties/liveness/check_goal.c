@@ -61,7 +61,7 @@ static void check_storm(struct checks *k, const struct observation *o) {
 /* ---- transfer (D 3.10) ---- */
 
 /* Only the target may start an election, and only in the next term. */
-static bool is_transfer(const struct checks *k, const struct observation *o) {
+static bool is_transfer_goal(const struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     const struct node_view *v = o->after;
     if (is_passive(k, o)) return v->term <= g->term + 1;
@@ -72,7 +72,7 @@ static bool is_transfer(const struct checks *k, const struct observation *o) {
 static void check_final_transfer(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     if (g->transfer.is_refused) goal_report_transfer_refused(k, o);
-    if (node_set_has(o->cluster->live_quorum, o->node) && !is_transfer(k, o))
+    if (node_set_has(o->cluster->live_quorum, o->node) && !is_transfer_goal(k, o))
         goal_report_transfer_disrupted(k, o);
 }
 

@@ -3,7 +3,7 @@
 
 #include "check/rules/evidence/history_cite.h"
 
-static void cite_log(struct checks *k, node_id id) {
+static void cite_replica_log(struct checks *k, node_id id) {
     const struct node_view *v = cluster_view(k->cluster, id);
     check_cite(&k->found, 0, id,
                "the log of n%u begins after index %" PRIu64 " and ends with entry %" PRIu64
@@ -41,8 +41,8 @@ void replication_report_slow(struct checks *k, const struct observation *o, node
                peer);
     history_cite_contact(k, peer, o->node);
     history_cite_contact(k, o->node, peer);
-    cite_log(k, o->node);
-    cite_log(k, peer);
+    cite_replica_log(k, o->node);
+    cite_replica_log(k, peer);
     cite_progress(k, o, peer);
 }
 

@@ -160,8 +160,8 @@ static enum variant_id classify_lag(const struct checks *k, const struct stall_r
 
 /* ---- any stall ---- */
 
-static enum variant_id classify(const struct checks *k, const struct stall_report *stall,
-                                node_id leader) {
+static enum variant_id classify_stall(const struct checks *k, const struct stall_report *stall,
+                                      node_id leader) {
     if (stall->is_advancing) return VARIANT_STALL_ADVANCING;
     if (is_elected_again(k, stall)) return VARIANT_STALL_DEPOSED;
     if (leader == 0) return classify_election(k, stall);
@@ -195,7 +195,7 @@ void stall_variant_add(struct checks *k, const struct stall_report *stall) {
     kv_report_stall(k);
     if (stall->middle_step == 0 || !k->has_history || !sees(k, SEES_ROLE)) return;
     node_id leader = cluster_leader(k->cluster, k->cluster->live_quorum);
-    enum variant_id variant = classify(k, stall, leader);
+    enum variant_id variant = classify_stall(k, stall, leader);
     check_variant(&k->found, variant);
     stall_variant_add_blocked_call(k, find_suspect(variant, leader, stall->lagging));
 }

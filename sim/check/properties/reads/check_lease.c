@@ -5,8 +5,8 @@
 #include "read_report.h"
 
 /* A late or ambiguous reply does not replace a prompt one whose lease still lasts. */
-static void note_reply(struct checks *k, const struct observation *o, uint64_t term,
-                       enum lease_reply reply) {
+static void note_lease_reply(struct checks *k, const struct observation *o, uint64_t term,
+                             enum lease_reply reply) {
     struct read_shadow *r = &k->nodes[o->node].read;
     bool lasts = o->step->cause.now_us - r->replied_us < o->cluster->config.lease_us;
     if (reply != LEASE_REPLY_PROMPT && r->replied_term >= term && r->reply == LEASE_REPLY_PROMPT &&
@@ -77,8 +77,8 @@ void check_lease_promise(struct checks *k, const struct observation *o) {
     if (p->type == PROMISE_VOTE)
         check_support(k, o, MESSAGE_VOTE_WITHIN_LEASE, p->candidate, p->term);
     else if (l != NULL)
-        note_reply(k, o, p->term,
-                   is_prompt_reply(o, l->leader) ? LEASE_REPLY_PROMPT : LEASE_REPLY_LATE);
+        note_lease_reply(k, o, p->term,
+                         is_prompt_reply(o, l->leader) ? LEASE_REPLY_PROMPT : LEASE_REPLY_LATE);
 }
 
 /* ---- what views show, with SEES_TIMER ---- */
@@ -113,5 +113,6 @@ void check_lease_step(struct checks *k, const struct observation *o) {
     if (o->after->term != o->before->term && o->after->role >= NODE_CANDIDATE) note_election(k, o);
     if (observed_new_vote(o))
         check_support(k, o, MESSAGE_VOTE_WITHIN_LEASE, o->after->vote, o->after->term);
-    if (unseen_is_reply_to_leader(k, o)) note_reply(k, o, o->after->term, classify_reply(k, o));
+    if (unseen_is_reply_to_leader(k, o))
+        note_lease_reply(k, o, o->after->term, classify_reply(k, o));
 }

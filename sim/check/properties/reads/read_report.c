@@ -123,7 +123,7 @@ static void cite_reply(struct checks *k, node_id leader, node_id peer,
                    leader, peer, p->echo_step, is_fresh ? "" : " or earlier", verdict);
 }
 
-static void cite_replies(struct checks *k, node_id leader, const struct read_record *read) {
+static void cite_read_replies(struct checks *k, node_id leader, const struct read_record *read) {
     history_cite_members(k, leader);
     FOR_EACH_NODE (peer, peers_of(k, leader)) cite_reply(k, leader, peer, read);
 }
@@ -168,7 +168,7 @@ static void report_follower(struct checks *k, const struct observation *o,
                    "n%u received its last packet from leader n%u, sent in step %" PRIu64, o->node,
                    leader, p->sent_step);
     else history_cite(k, o->node, history_role(k, o->node, o->after->term, o->after->role));
-    if (counter != 0) cite_replies(k, counter, read);
+    if (counter != 0) cite_read_replies(k, counter, read);
     cite_read(k, o, read);
 }
 
@@ -180,7 +180,7 @@ static void report_leader(struct checks *k, const struct observation *o,
     check_fail(&k->found, MESSAGE_LEADER_UNCONFIRMED, .node = o->node, .client = client,
                .term = o->after->term, .count = m.count, .size = m.size, .group = m.kind);
     check_variant(&k->found, classify_replies(k, o->node, read));
-    cite_replies(k, o->node, read);
+    cite_read_replies(k, o->node, read);
     cite_read(k, o, read);
 }
 

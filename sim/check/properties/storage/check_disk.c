@@ -17,7 +17,7 @@ static uint32_t slot_of(const struct node_shadow *n, uint32_t i) {
 /* ---- writes ---- */
 
 /* A vote that the disk holds for a term does not change in that term. */
-static void check_vote(struct checks *k, node_id id, const struct pending_write *w) {
+static void check_written_vote(struct checks *k, node_id id, const struct pending_write *w) {
     const struct node_shadow *n = &k->nodes[id];
     if (n->term != 0) count_case(k, CASE_STORED_VOTE);
     if (w->term == n->term && n->vote != 0 && w->vote != n->vote) {
@@ -74,7 +74,7 @@ void check_disk_write(struct checks *k, const struct observation *o) {
     w->sequence = o->fact->u.write;
     if (rest == 0) note_write(n, o, w);
     else note_part(n, &e->parts[e->part_count - rest], w);
-    if (w->has_vote) check_vote(k, o->node, w);
+    if (w->has_vote) check_written_vote(k, o->node, w);
 }
 
 /* A log is read up to its first gap: entries behind it are not there (disk.h). */
@@ -96,7 +96,7 @@ static void store_write(struct checks *k, const struct observation *o,
                         const struct pending_write *w) {
     struct node_shadow *n = &k->nodes[o->node];
     if (w->has_vote) {
-        check_vote(k, o->node, w);
+        check_written_vote(k, o->node, w);
         n->term = w->term;
         n->vote = w->vote;
     }

@@ -17,7 +17,7 @@ void stepped_observe_start(struct checks *k, const struct observation *o) {
 }
 
 /* The configuration that the step applies is in force after it. */
-static void follow_applied(struct node_shadow *n, struct observation *o) {
+static void follow_stepped_applied(struct node_shadow *n, struct observation *o) {
     const struct node_effects *e = o->step->effects;
     o->previous_config_index = n->applied;
     if (e->apply_snapshot) n->config_index = o->after->snapshot.index;
@@ -33,7 +33,8 @@ void stepped_observe_step(struct checks *k, struct observation *o) {
     if (!o->is_quiet) stepped_log_step(k, o);
     /* A step that commits an entry which it has appended has decided after the append. */
     o->previous_config_index = o->after->commit <= o->before->last ? o->before->last : INDEX_NONE;
-    if (node_varies(o->cluster->impl, HOST_MEMBERS_ON_APPLY)) follow_applied(&k->nodes[o->node], o);
+    if (node_varies(o->cluster->impl, HOST_MEMBERS_ON_APPLY))
+        follow_stepped_applied(&k->nodes[o->node], o);
 }
 
 void stepped_observe_compare(struct checks *k, const struct observation *o) {

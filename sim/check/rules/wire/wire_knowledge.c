@@ -77,7 +77,7 @@ struct log_key wire_still_held(const struct wire_checker *w, node_id node, struc
 
 /* ---- evidence ---- */
 
-static void cite(struct wire_checker *w, wire_id id, const struct arrival *arrival) {
+static void cite_knowledge(struct wire_checker *w, wire_id id, const struct arrival *arrival) {
     if (id == 0) return;
     const struct wire_message *m = wire_at(w->log, id);
     char words[EVIDENCE_TEXT_SIZE];
@@ -93,9 +93,11 @@ static void cite(struct wire_checker *w, wire_id id, const struct arrival *arriv
     if (e != NULL) e->sent = id;
 }
 
-void wire_cite(struct wire_checker *w, wire_id id) { cite(w, id, NULL); }
+void wire_cite(struct wire_checker *w, wire_id id) { cite_knowledge(w, id, NULL); }
 
-void wire_cite_arrival(struct wire_checker *w, const struct arrival *a) { cite(w, a->message, a); }
+void wire_cite_arrival(struct wire_checker *w, const struct arrival *a) {
+    cite_knowledge(w, a->message, a);
+}
 
 void wire_cite_crash(struct wire_checker *w, node_id node, wire_id since) {
     const struct wire_node *n = &w->nodes[node];

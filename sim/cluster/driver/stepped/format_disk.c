@@ -53,14 +53,14 @@ static bool load(struct cluster *c, node_id id) {
     return false;
 }
 
-static struct files *files(const struct cluster *c, node_id id) {
+static struct files *format_files(const struct cluster *c, node_id id) {
     return stepped_file_disk(c, id)->files;
 }
 
 /* ---- crashes ---- */
 
 /* The last write that survives is the one in which the node crashes. */
-static void crash(struct cluster *c, node_id id, uint32_t kept) {
+static void crash_format(struct cluster *c, node_id id, uint32_t kept) {
     const uint32_t lost = c->disks[id].pending - kept;
     struct file_disk *d = stepped_file_disk(c, id);
     for (uint32_t i = 1; i < kept; i++) save(c, id, disk_sync(&c->disks[id]));
@@ -130,14 +130,14 @@ static bool interrupt(struct cluster *c, node_id id, enum choice_label label, ui
 }
 
 /* The crash comes in the midst of a save, which writes a record and up to two marks. */
-static void plan_tears(struct cluster *c, node_id id) {
+static void plan_format_tears(struct cluster *c, node_id id) {
     if (c->disks[id].pending > 0 && node_has(c->impl, HAS_TORN_WRITES))
         interrupt(c, id, CHOICE_INTERRUPT_SAVE, FILE_DISK_START_WRITES - 1);
 }
 
 /* A node that is down tries to start a few times. So does the first node of the
  * reserve until it has created its files, because the other first starts come before any fault. */
-static void interrupt_starts(struct cluster *c) {
+static void interrupt_format_starts(struct cluster *c) {
     enum { ATTEMPTS_MAX = 3 };
     for (node_id id = 1; id <= cluster_count(c); id++) {
         bool is_new = id == cluster_count(c) + 1 - c->config.reserve &&
@@ -151,7 +151,7 @@ static void interrupt_starts(struct cluster *c) {
 /* ---- corruption ---- */
 
 static uint32_t count_sectors(const struct cluster *c, node_id id, uint32_t file) {
-    return files_sector_count(files(c, id), c->impl->format->paths[file]);
+    return files_sector_count(format_files(c, id), c->impl->format->paths[file]);
 }
 
 static uint32_t count_all_sectors(const struct cluster *c, node_id id) {
@@ -167,7 +167,7 @@ static struct files_place sector(const struct cluster *c, node_id id, uint32_t n
     uint32_t place = 0;
     for (; place + 1 < FILE_DISK_FILES && nth > count_sectors(c, id, order[place]); place++)
         nth -= count_sectors(c, id, order[place]);
-    return files_sector(files(c, id), c->impl->format->paths[order[place]], nth - 1);
+    return files_sector(format_files(c, id), c->impl->format->paths[order[place]], nth - 1);
 }
 
 /* The sector at which the last write to the log began. */
@@ -188,7 +188,8 @@ static bool choose_further_sector(struct cluster *c, node_id id, struct action *
     return chosen != 0 && !(d->is_torn && corruption->nth >= newest_sector(c, id));
 }
 
-static bool choose_corruption(struct cluster *c, struct action *corruption, bool is_restart) {
+static bool choose_format_corruption(struct cluster *c, struct action *corruption,
+                                     bool is_restart) {
     const node_id id = corruption->node;
     const struct file_disk *d = stepped_file_disk(c, id);
     enum choice_label label;
@@ -213,7 +214,7 @@ static void note_corruption(struct cluster *c, const struct action *a) {
     d->is_ambiguous |= is_mark || a->u.sector.from != 0 || a->u.sector.is_foreign;
 }
 
-static enum action_status corrupt(struct cluster *c, const struct action *a) {
+static enum action_status corrupt_format(struct cluster *c, const struct action *a) {
     const node_id id = a->node;
     const bool had_snapshot = c->disks[id].snapshot.index > 0;
     uint8_t bytes[FILES_SECTOR] = {0};
@@ -227,13 +228,13 @@ static enum action_status corrupt(struct cluster *c, const struct action *a) {
     return ACTION_OK;
 }
 
-static enum action_status perform(struct cluster *c, const struct action *a) {
+static enum action_status perform_on_format(struct cluster *c, const struct action *a) {
     switch (a->type) {
     case ACTION_TEAR: return record_disk_tear(c, a);
     case ACTION_TEAR_FILE:
         return a->u.tear.kind == FILES_TEAR_KILL ? ACTION_NEEDS_HOSTED : sectors_tear(c, a);
     case ACTION_INTERRUPT: return perform_interrupt(c, a);
-    case ACTION_CORRUPT: return corrupt(c, a);
+    case ACTION_CORRUPT: return corrupt_format(c, a);
     default: return ACTION_NEEDS_HOSTED;
     }
 }
@@ -245,13 +246,13 @@ const struct disk_driver format_disk_driver = {
     .durable_last = record_disk_durable_last,
     .durable_version = record_disk_durable_version,
     .is_synced = record_disk_is_synced,
-    .files = files,
+    .files = format_files,
     .sector = sector,
-    .plan_tears = plan_tears,
+    .plan_tears = plan_format_tears,
     .choose_loss = record_disk_choose_loss,
-    .crash = crash,
-    .interrupt_starts = interrupt_starts,
+    .crash = crash_format,
+    .interrupt_starts = interrupt_format_starts,
     .interrupt_recovery = record_disk_do_nothing,
-    .choose_corruption = choose_corruption,
-    .perform = perform,
+    .choose_corruption = choose_format_corruption,
+    .perform = perform_on_format,
 };

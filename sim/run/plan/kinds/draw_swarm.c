@@ -2,7 +2,7 @@
 #include "node/catalog/node_facts.h"
 #include "run/plan/draw.h"
 
-static void draw_rates(struct draw *d) {
+static void draw_swarm_rates(struct draw *d) {
     for (int i = 0; i < CHOICE_LABEL_COUNT; i++)
         if (choice_table[i].range.one_in != 0) draw_rate(d, (enum choice_label)i);
     set_percent(d, CHOICE_HEAL, between(d, 5, 40));
@@ -76,7 +76,7 @@ static void draw_recoveries(struct draw *d) {
 void draw_swarm_faults(struct draw *d) {
     draw_times(d);
     draw_features(d);
-    draw_rates(d);
+    draw_swarm_rates(d);
     uint32_t mode = between(d, 0, 7);
     if (mode < 4) draw_turnover(d);
     else if (mode < 6) draw_recoveries(d);

@@ -57,7 +57,7 @@ static bool has_election_begun(const struct cluster *c) {
 }
 
 /* Only a recorded run, which has no such lines, can be longer than a file. */
-static void begin(struct player *p) {
+static void begin_wait(struct player *p) {
     const struct scenario *s = p->scenario;
     struct empty_waits *w = &p->waits;
     w->has_begun = true;
@@ -76,7 +76,7 @@ static void begin(struct player *p) {
 }
 
 void empty_waits_update(struct player *p) {
-    if (!p->waits.has_begun) begin(p);
+    if (!p->waits.has_begun) begin_wait(p);
     evaluate_lines(p);
 }
 

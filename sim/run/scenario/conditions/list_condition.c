@@ -11,7 +11,7 @@
 #include "key_value/scenario/kv_commands.h"
 #include "run/scenario/player_alias.h"
 
-struct query {
+struct list_query {
     const struct player *player;
     const struct cluster *cluster;
     struct statement line; /* For one command of the list. */
@@ -22,7 +22,7 @@ struct query {
 /* ---- one command of a library ---- */
 
 /* Returns the command if the entry holds one of the proposals that the line is about, or NULL. */
-static const struct client_history_command *command_at(const struct query *q, node_id id,
+static const struct client_history_command *command_at(const struct list_query *q, node_id id,
                                                        uint64_t index) {
     const struct node_entry entry = q->cluster->impl->entry(cluster_node(q->cluster, id), index);
     if (entry.type != NODE_COMMAND) return NULL;
@@ -32,7 +32,7 @@ static const struct client_history_command *command_at(const struct query *q, no
     return entry.command >= command->first_counted ? command : NULL;
 }
 
-static void read_log(struct query *q) {
+static void read_log(struct list_query *q) {
     const struct client_history *l = &q->player->history;
     const struct node_view *v = cluster_view(q->cluster, q->line.node);
     memset(q->logged, 0, l->command_count * sizeof q->logged[0]);
@@ -43,7 +43,7 @@ static void read_log(struct query *q) {
 }
 
 /* `found` is the entry that holds the command, or 0. */
-static void describe_log(const struct query *q, uint64_t found, struct text *is) {
+static void describe_log(const struct list_query *q, uint64_t found, struct text *is) {
     enum { ENTRIES_SHOWN = 6 };
     const node_id id = q->line.node;
     const struct node_view *v = cluster_view(q->cluster, id);
@@ -62,13 +62,13 @@ static void describe_log(const struct query *q, uint64_t found, struct text *is)
     }
 }
 
-static const struct client_history_fate *fate_of(const struct query *q,
+static const struct client_history_fate *fate_of(const struct list_query *q,
                                                  const struct client_history_command *command) {
     return statement_denies_all_proposals(&q->line) ? &command->any : &command->counted;
 }
 
 /* The entries up to history.applied need no search, because some node has applied them. */
-static bool is_committed(const struct query *q, const struct client_history_command *command) {
+static bool is_committed(const struct list_query *q, const struct client_history_command *command) {
     const struct cluster *c = q->cluster;
     if (fate_of(q, command)->is_applied || fate_of(q, command)->is_acknowledged) return true;
     FOR_EACH_NODE (id, c->level >= LEVEL_LOG ? cluster_ids(c) : 0) {
@@ -80,7 +80,7 @@ static bool is_committed(const struct query *q, const struct client_history_comm
     return false;
 }
 
-static bool holds_for(const struct query *q, const struct client_history_command *command) {
+static bool holds_for(const struct list_query *q, const struct client_history_command *command) {
     const struct client_history_fate *fate = fate_of(q, command);
     switch (q->line.form) {
     case FORM_LOG_HAS: return q->logged[command - q->player->history.commands] != 0;
@@ -95,7 +95,7 @@ static bool holds_for(const struct query *q, const struct client_history_command
     }
 }
 
-static void describe(const struct query *q, const struct client_history_command *command,
+static void describe(const struct list_query *q, const struct client_history_command *command,
                      struct text *is) {
     const char *name = scenario_text(q->player->scenario, command->name);
     const struct client_history_fate *fate = fate_of(q, command);
@@ -130,7 +130,7 @@ uint32_t list_condition_count(const struct player *p, const struct statement *s)
     return find(p, s) != NULL ? find(p, s)->proposals : 0;
 }
 
-static enum truth evaluate_command(const struct query *q) {
+static enum truth evaluate_command(const struct list_query *q) {
     const struct statement *s = &q->line;
     bool holds;
     if (kv_commands_translates(q->cluster, s)) {
@@ -144,7 +144,7 @@ static enum truth evaluate_command(const struct query *q) {
     return holds != s->is_negated ? TRUTH_TRUE : TRUTH_FALSE;
 }
 
-static void describe_command(const struct query *q, struct text *is) {
+static void describe_command(const struct list_query *q, struct text *is) {
     const struct statement *s = &q->line;
     const uint32_t count = list_condition_count(q->player, s);
     if (s->name == 0) text_add(is, "no command was proposed");
@@ -164,7 +164,7 @@ static void describe_command(const struct query *q, struct text *is) {
 /* ---- the list ---- */
 
 /* Leaves the cursor and the query at the first command from there on for which the line is not true. */
-static enum truth search_from(struct query *q, const struct statement *s,
+static enum truth search_from(struct list_query *q, const struct statement *s,
                               struct command_cursor *at) {
     for (struct command_cursor next = *at;
          (q->line.name = player_next_command(q->player, s, &next)) != 0; *at = next) {
@@ -177,7 +177,7 @@ static enum truth search_from(struct query *q, const struct statement *s,
 /* The commands before the cursor come last, because they have met the line before. */
 static enum truth search(const struct player *p, const struct statement *s,
                          struct command_cursor *at, struct text *is) {
-    struct query q; /* Only read_log() clears the part of its large array that is needed. */
+    struct list_query q; /* Only read_log() clears the part of its large array that is needed. */
     q.player = p;
     q.cluster = p->simulator->cluster;
     q.line = player_for_command(s, 0);

@@ -163,7 +163,7 @@ static enum resource find_resource(const struct idle_period *idle, enum growth_s
 
 /* ---- words ---- */
 
-static void add_condition(struct text *t, node_set nodes, const char *condition) {
+static void add_idle_condition(struct text *t, node_set nodes, const char *condition) {
     if (nodes == 0) return;
     text_add(t, ", while %s %s %s", nodes_text(nodes).text,
              node_set_count(nodes) == 1 ? "is" : "are", condition);
@@ -179,7 +179,7 @@ static uint64_t span_us(const struct idle_period *idle, enum resource r) {
 }
 
 /* A leak in a node explains the growth of the heap, so the first resource is the most telling one. */
-static void describe(const struct idle_period *idle, struct text *t) {
+static void describe_idle_period(const struct idle_period *idle, struct text *t) {
     const struct cluster *c = idle->cluster;
     const enum resource r = find_resource(idle, GROWTH_STEADY);
     const node_set nodes = find_growing(idle, r, GROWTH_STEADY) & cluster_ids(c);
@@ -189,8 +189,8 @@ static void describe(const struct idle_period *idle, struct text *t) {
     growth_add_text(t, &idle->nodes[id], r, span_us(idle, r), c->config.election_us_min);
     if (node_set_count(nodes) > 1)
         text_add(t, " (also growing: %s)", nodes_text(nodes & ~node_bit(id)).text);
-    add_condition(t, find_down(c), "down or paused");
-    add_condition(t, find_isolated(c) & ~find_down(c), "cut off");
+    add_idle_condition(t, find_down(c), "down or paused");
+    add_idle_condition(t, find_isolated(c) & ~find_down(c), "cut off");
 }
 
 /* ---- the period ---- */
@@ -202,7 +202,7 @@ static bool watch(struct idle_period *idle, struct text *t) {
         if (idle->player->has_ended) return true;
         const enum growth_state enough = idle->windows_left == 0 ? GROWTH_STEADY : GROWTH_LARGE;
         if (window >= WINDOWS_MIN && find_resource(idle, enough) != RESOURCE_COUNT) {
-            describe(idle, t);
+            describe_idle_period(idle, t);
             return false;
         }
         if (idle->windows_left == 0) return true;

@@ -8,7 +8,8 @@ static uint32_t place_in_live_quorum(const struct cluster *c, node_id id) {
     return node_set_count(c->live_quorum & (node_bit(id) - 1));
 }
 
-static uint32_t answer(const struct liveness_script *s, enum choice_label label, uint16_t subject) {
+static uint32_t answer_in_script(const struct liveness_script *s, enum choice_label label,
+                                 uint16_t subject) {
     switch (label) {
     case CHOICE_LIVE_QUORUM: return s->outside >> subject & 1;
     case CHOICE_OUTSIDE: return (uint32_t)s->places[subject];
@@ -30,7 +31,8 @@ static uint32_t answer(const struct liveness_script *s, enum choice_label label,
 
 static uint32_t next(struct choices *choices, enum choice_label label, uint16_t subject,
                      uint32_t bound) {
-    uint32_t value = answer((const struct liveness_script *)(void *)choices, label, subject);
+    uint32_t value =
+        answer_in_script((const struct liveness_script *)(void *)choices, label, subject);
     return value < bound ? value : 0;
 }
 

@@ -22,7 +22,7 @@ const char *planned_faults_add(struct planned_faults *planned, const struct clus
 }
 
 /* Returns the slot of the fault's packet, or 0 if that has not left yet. */
-static uint32_t find_packet(struct planned_fault *f, const struct cluster *c) {
+static uint32_t find_planned_packet(struct planned_fault *f, const struct cluster *c) {
     const struct packet_name link = {f->source, f->target, 0, 1};
     for (uint32_t slot; (slot = packet_find_after(c, &link, f->after)) != 0;) {
         const bool counts =
@@ -57,7 +57,7 @@ static bool apply(struct planned_fault *f, struct cluster *c, struct action *out
     }
     if (f->form == FORM_DELAY_LINK && f->time_us <= c->clock_us) return true;
     uint32_t slot;
-    while ((slot = find_packet(f, c)) != 0 && f->form == FORM_DELAY_LINK) {
+    while ((slot = find_planned_packet(f, c)) != 0 && f->form == FORM_DELAY_LINK) {
         delay_packet(c, &c->network.packets[slot], f->time_us - c->clock_us);
         f->after = c->network.packets[slot].order;
     }
@@ -77,7 +77,7 @@ static bool apply(struct planned_fault *f, struct cluster *c, struct action *out
 
 bool planned_faults_take(struct planned_faults *planned, struct cluster *c, struct action *out) {
     /* All faults count the new packets before one of those is dropped. */
-    for (uint32_t i = 0; i < planned->count; i++) find_packet(&planned->faults[i], c);
+    for (uint32_t i = 0; i < planned->count; i++) find_planned_packet(&planned->faults[i], c);
     out->slot = 0;
     for (uint32_t i = 0; i < planned->count && out->slot == 0;) {
         struct planned_fault *f = &planned->faults[i];

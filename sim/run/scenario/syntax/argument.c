@@ -32,12 +32,12 @@ const char *const argument_roles[] = {"", "follower", "pre-candidate", "candidat
 /* In the order of enum kv_result. */
 static const char *const results[] = {"", "pending", "ok", "mismatch", "refused", "unknown", NULL};
 /* In the order of enum round_kind. */
-static const char *const events[] = {"",         "timer",      "sync", "snapshot",
-                                     "continue", "disconnect", NULL};
+static const char *const event_words[] = {"",         "timer",      "sync", "snapshot",
+                                          "continue", "disconnect", NULL};
 /* These are in the order of enum client_wait. */
-static const char *const waits[] = {"", "open", "command", "read", "earlier-command", NULL};
+static const char *const wait_words[] = {"", "open", "command", "read", "earlier-command", NULL};
 static const char *const rounds[] = {"", "isolation", "cut", "restart", "transfer", "calm", NULL};
-static const char *const any[] = {"", "any", NULL};
+static const char *const any_words[] = {"", "any", NULL};
 /* In the order of enum crash_kind, and of enum relation. */
 static const char *const crash_kinds[] = {"", "power-loss", "kill", NULL};
 static const char *const relations[] = {"", "==", "!=", ">=", "<=", ">", "<", NULL};
@@ -444,7 +444,7 @@ const struct argument argument_table[] = {
      read_word, print_word, is_set_byte},
     {"ROLE", offsetof(struct statement, word), "follower, pre-candidate, candidate or leader",
      argument_roles, read_word, print_word, is_set_byte},
-    {"ANY", offsetof(struct statement, word), "any", any, read_word, print_word, is_set_byte},
+    {"ANY", offsetof(struct statement, word), "any", any_words, read_word, print_word, is_set_byte},
     {"CRASH", offsetof(struct statement, crash_kind), "power-loss, kill", crash_kinds, read_word,
      print_word, is_set_byte},
     {"RELATION", offsetof(struct statement, relation), "a relation such as == or >=", relations,
@@ -452,8 +452,8 @@ const struct argument argument_table[] = {
     {"ROUND", offsetof(struct statement, word), "isolation, cut, restart, transfer or calm", rounds,
      read_word, print_word, is_set_byte},
     {"EVENT", offsetof(struct statement, word), "timer, sync, snapshot, continue or disconnect",
-     events, read_word, print_word, is_set_byte},
-    {"WAIT", offsetof(struct statement, word), "open, command, read or earlier-command", waits,
+     event_words, read_word, print_word, is_set_byte},
+    {"WAIT", offsetof(struct statement, word), "open, command, read or earlier-command", wait_words,
      read_word, print_word, is_set_byte},
     {"REDIRECTED", offsetof(struct statement, has_option), "redirected", NULL, read_option,
      print_option, is_set_byte},

@@ -22,7 +22,7 @@ static const struct omission {
     const char *call;     /* without this own operation of a store, */
     const char *setting;  /* or if this setting has */
     uint32_t value;       /* this value. */
-} rows[] = {
+} omission_rows[] = {
     {.name = "writes",                  .applies_to = ANY_NODE,      .setting = "client"},
     {.name = "reads",                   .applies_to = WITH_COMMANDS, .capability = HOST_READS, .setting = "client"},
     {.name = "snapshots",               .applies_to = WITH_COMMANDS, .capability = HOST_SNAPSHOTS},
@@ -47,10 +47,11 @@ static const struct omission {
     {.name = "clean shutdowns",         .applies_to = WITH_FILES,    .capability = HOST_SHUTDOWNS, .is_minor = true},
     {.name = "connection resets",       .applies_to = WITH_FILES,    .capability = HOST_DISCONNECTS, .is_minor = true}};
 /* clang-format on */
-static_assert(sizeof rows / sizeof rows[0] == OMISSION_COUNT, "each row has a reason");
+static_assert(sizeof omission_rows / sizeof omission_rows[0] == OMISSION_COUNT,
+              "each row has a reason");
 
 /* A node of node.h leaves its snapshots to the simulator. */
-static bool applies(const struct omission *row, const struct node_impl *impl) {
+static bool omission_applies(const struct omission *row, const struct node_impl *impl) {
     if (row->capability == HOST_SNAPSHOTS && node_has_snapshots(impl)) return false;
     switch (row->applies_to) {
     case ANY_NODE: return true;
@@ -94,7 +95,7 @@ struct omissions omissions_of(const struct campaign *c) {
     struct omissions o = {0};
     for (int i = 0; i < OMISSION_COUNT && !c->is_lab; i++) {
         struct text t = text_begin(o.reasons[i], sizeof o.reasons[i]);
-        if (applies(&rows[i], c->impl)) add_reason(&t, &rows[i], c);
+        if (omission_applies(&omission_rows[i], c->impl)) add_reason(&t, &omission_rows[i], c);
     }
     return o;
 }
@@ -112,8 +113,9 @@ void omissions_add(struct claims *claims, const struct omissions *o, const char 
     const enum wording wording = wording_of(node);
     for (int i = 0; i < OMISSION_COUNT; i++) {
         if (o->reasons[i][0] == 0) continue;
-        if (!rows[i].is_minor) text_add(&list, "%s%s", list.length > 0 ? ", " : "", rows[i].name);
-        text_add(&line, "%s%s (", line.length > 0 ? ", " : "not checked: ", rows[i].name);
+        if (!omission_rows[i].is_minor)
+            text_add(&list, "%s%s", list.length > 0 ? ", " : "", omission_rows[i].name);
+        text_add(&line, "%s%s (", line.length > 0 ? ", " : "not checked: ", omission_rows[i].name);
         wording_add(&line, wording, o->reasons[i]);
         text_add(&line, ")");
     }
@@ -126,13 +128,14 @@ void omissions_add(struct claims *claims, const struct omissions *o, const char 
 void omissions_put(struct json_writer *w, const struct omissions *o) {
     json_begin_object(w, "omitted");
     for (int i = 0; i < OMISSION_COUNT; i++)
-        if (o->reasons[i][0] != 0) json_put_string(w, rows[i].name, o->reasons[i]);
+        if (o->reasons[i][0] != 0) json_put_string(w, omission_rows[i].name, o->reasons[i]);
     json_close(w);
 }
 
 void omissions_read(struct omissions *o, struct json_object *summary) {
     for (int i = 0; i < OMISSION_COUNT; i++) {
-        const char *reason = json_member_text(json_member(summary, "omitted"), rows[i].name);
+        const char *reason =
+            json_member_text(json_member(summary, "omitted"), omission_rows[i].name);
         struct text t = text_begin(o->reasons[i], sizeof o->reasons[i]);
         if (reason != NULL) text_add_printable(&t, reason);
     }

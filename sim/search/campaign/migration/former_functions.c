@@ -49,7 +49,7 @@ static void add_word(struct text *name, struct word w) {
         text_add_bytes(name, w.text[i] == '.' ? ":" : &w.text[i], 1);
 }
 
-static const char *after(const char *at, char end) {
+static const char *after_prefix(const char *at, char end) {
     at = strchrnul(at, end);
     return at + (*at != 0);
 }
@@ -58,9 +58,9 @@ static const char *after_arguments(const char *at) {
     unsigned depth = 0;
     do {
         if (isdigit((unsigned char)*at)) take_word(&at);
-        else if (*at == 'L') at = after(at, 'E');
+        else if (*at == 'L') at = after_prefix(at, 'E');
         else if (strchr("SD", *at) != NULL && islower((unsigned char)at[1])) at += 2;
-        else if (strchr("STA", *at) != NULL) at = after(at, '_');
+        else if (strchr("STA", *at) != NULL) at = after_prefix(at, '_');
         else if (*at == 'E') at++, depth--;
         else depth += strchr("INJXFZ", *at++) != NULL;
     } while (depth > 0 && *at != 0);
@@ -68,7 +68,7 @@ static const char *after_arguments(const char *at) {
 }
 
 static void add_former_cpp_name(struct text *name, const char *at) {
-    if (starts_with(at, "Th")) at = after(at, '_');
+    if (starts_with(at, "Th")) at = after_prefix(at, '_');
     at += strspn(at, "ZL");
     const bool is_nested = *at == 'N';
     at += strspn(at, "NKVRO");
@@ -93,7 +93,7 @@ static void add_former_rust_name(struct text *name, const char *at) {
         if (*at == 'N' && at[1] != 0) {
             at += 2, remaining++;
         } else if (*at == 's' || *at == 'B') {
-            at = after(at, '_');
+            at = after_prefix(at, '_');
         } else if (*at == '0' || !isdigit((unsigned char)*at)) {
             remaining -= *at++ == '0';
         } else {

@@ -38,10 +38,10 @@ static const struct head_field head_fields[] = {
     {FIELD(check_quorum), {255, 0, 85, 240, 255, 255, 255, 0}},
     {FIELD(lease_us), {0, 120000, 60000, 130000, 0, 0, 0, 0}},
 };
-enum { HEAD_SIZE = sizeof head_fields / sizeof head_fields[0] };
+enum { FORMER_HEAD_SIZE = sizeof head_fields / sizeof head_fields[0] };
 
 static void apply_head(const uint8_t *bytes, size_t size, struct cluster_config *config) {
-    for (size_t i = 0; i < HEAD_SIZE; i++) {
+    for (size_t i = 0; i < FORMER_HEAD_SIZE; i++) {
         const struct head_field *f = &head_fields[i];
         uint8_t byte = i < size ? bytes[i] : 0;
         memcpy((char *)config + f->offset, &f->values[byte % HEAD_VALUES], sizeof f->values[0]);
@@ -65,5 +65,5 @@ size_t input_migrate_config(const uint8_t *bytes, size_t size, uint32_t log_max,
     apply_head(bytes, size, config);
     if (config->compact_after > compact_max) config->compact_after = compact_max;
     assert(config_problem(config) == NULL);
-    return size < HEAD_SIZE ? size : HEAD_SIZE;
+    return size < FORMER_HEAD_SIZE ? size : FORMER_HEAD_SIZE;
 }

@@ -15,7 +15,7 @@
 
 enum { HANG_SECONDS = 5 };
 
-struct search {
+struct trial_search {
     struct trials *trials;
     const struct trial_series *series;
     size_t next, end, accepted; /* Indexes of candidates. */
@@ -121,7 +121,7 @@ static void run_here(struct simulator *s, struct trial *t, const struct signatur
 /* The nodes stop after their own trial, so that a crash there cannot be blamed on the next one. */
 static void run_in_worker(void *context, void *state) {
     static struct simulator s;
-    const struct simulator *model = ((const struct search *)context)->trials->simulator;
+    const struct simulator *model = ((const struct trial_search *)context)->trials->simulator;
     struct trial *t = state;
     if (s.cluster == NULL) {
         t->has_new_worker = true;
@@ -135,7 +135,7 @@ static void run_in_worker(void *context, void *state) {
 /* An unexpected crash may come from what earlier trials have left in the worker, which depends on the
  * number of workers. A new worker then repeats the trial. */
 static bool record_crash(void *context, void *state, const struct subprocess *worker) {
-    const struct signature *wanted = ((const struct search *)context)->series->wanted;
+    const struct signature *wanted = ((const struct trial_search *)context)->series->wanted;
     struct trial *t = state;
     if (t->has_ended) return false;
     if (worker->state == SUBPROCESS_HUNG) {
@@ -157,7 +157,7 @@ static void cancel(void *state) { ((struct trial *)state)->events_max = 0; }
 /* ---- the search ---- */
 
 static bool is_over(void *context) {
-    const struct search *s = context;
+    const struct trial_search *s = context;
     return trials_are_over(s->trials, *s->series->budget);
 }
 
@@ -169,7 +169,7 @@ static uint64_t events_max_of(const struct trial_series *s) {
 }
 
 static bool prepare_next(void *context, void *state) {
-    struct search *s = context;
+    struct trial_search *s = context;
     struct trial *t = state;
     t->run = s->series->run;
     t->screens_stalls = s->trials->simulator->screens_stalls;
@@ -199,7 +199,7 @@ static void note_near_miss(struct near_miss *best, const struct trial *t) {
 
 /* Returns true if the search continues. */
 static bool decide(void *context, const void *state) {
-    struct search *s = context;
+    struct trial_search *s = context;
     const struct trial_series *series = s->series;
     const struct trial *t = state;
     if (*place_of(s->trials, t->hash) != 0) return true; /* An equal candidate ran beside it. */
@@ -213,7 +213,7 @@ static bool decide(void *context, const void *state) {
     return !is_best && !is_over(s);
 }
 
-static void search_here(struct search *s, size_t trial_size) {
+static void search_here(struct trial_search *s, size_t trial_size) {
     struct trial *t = malloc(trial_size);
     if (t == NULL) shortage_exit("try a candidate");
     while (prepare_next(s, t)) {
@@ -223,7 +223,7 @@ static void search_here(struct search *s, size_t trial_size) {
     free(t);
 }
 
-static void search_in_workers(struct search *s, size_t trial_size) {
+static void search_in_workers(struct trial_search *s, size_t trial_size) {
     /* A search rarely rejects more candidates in a row. */
     enum { WORKERS_MAX = 16, TRIALS_PER_WORKER = 3 };
     /* The heartbeat of a run comes every 1,024 events, and a loaded machine is many times slower. */
@@ -249,7 +249,8 @@ static void search_in_workers(struct search *s, size_t trial_size) {
 
 size_t trials_search(struct trials *t, const struct trial_series *series, size_t first,
                      size_t end) {
-    struct search s = {.trials = t, .series = series, .next = first, .end = end, .accepted = end};
+    struct trial_search s = {
+        .trials = t, .series = series, .next = first, .end = end, .accepted = end};
     const size_t trial_size = sizeof(struct trial) + series->data_size;
     t->near_miss.failure.is_found = false;
     if (t->worker_count == 0) search_here(&s, trial_size);

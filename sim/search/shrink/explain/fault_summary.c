@@ -7,7 +7,7 @@
 static_assert((int)FAULT_KIND_COUNT <= 32, "a set of kinds is one word");
 
 #define FAULT_KIND_NAME(kind, name) [FAULT_##kind] = (name),
-static const char *const names[FAULT_KIND_COUNT] = {FAULT_KINDS(FAULT_KIND_NAME)};
+static const char *const fault_kind_names[FAULT_KIND_COUNT] = {FAULT_KINDS(FAULT_KIND_NAME)};
 
 /* The liveness phase stops removed nodes, which does not count as a crash. Neither does an exit that
  * loses no write. An interrupted start has no facts. */
@@ -97,7 +97,7 @@ static void add_list(uint32_t set, struct text *out) {
     for (uint32_t i = 0; i < FAULT_KIND_COUNT; i++) {
         if (!(set >> i & 1)) continue;
         uint32_t before = set & ((1u << i) - 1);
-        text_add(out, "%s%s", before == 0 ? "" : ", ", names[i]);
+        text_add(out, "%s%s", before == 0 ? "" : ", ", fault_kind_names[i]);
     }
 }
 

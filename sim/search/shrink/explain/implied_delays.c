@@ -7,7 +7,7 @@ static uint64_t own_clock_us(const struct cluster *c, node_id id) {
     return c->driver->event_clocks(c, id).monotonic_us;
 }
 
-static bool is_timer(enum action_type type) {
+static bool is_timer_statement(enum action_type type) {
     return type == ACTION_TIMEOUT || type == ACTION_HEARTBEAT || type == ACTION_TIMER;
 }
 
@@ -102,7 +102,7 @@ uint32_t implied_delays_observe(struct implied_delays *t, const struct cluster *
     bool is_delay = false, is_pause = false;
     t->now_us += at_least(c->clock_us, t->clock_us) - t->clock_us;
     t->clock_us = at_least(c->clock_us, t->clock_us);
-    if (is_timer(a->type) && p->fact_count > 0) {
+    if (is_timer_statement(a->type) && p->fact_count > 0) {
         is_delay = misses_heartbeats(t, c, a);
         fire_timer(t, c, a);
         t->nodes[a->node].stepped_us = t->now_us;

@@ -41,22 +41,22 @@ static bool flip(struct writer *w) {
     return w->random >> 63;
 }
 
-static void add(struct writer *w, struct statement s) {
+static void add_continued(struct writer *w, struct statement s) {
     assert(w->next < w->end);
     *w->next++ = s;
 }
 
 static void act(struct writer *w, enum form form, node_id id) {
-    add(w, (struct statement){.form = form, .node = id});
+    add_continued(w, (struct statement){.form = form, .node = id});
 }
 
 static void settle(struct writer *w, node_set nodes) {
-    add(w, (struct statement){.form = FORM_SETTLE_SOME, .set = nodes});
+    add_continued(w, (struct statement){.form = FORM_SETTLE_SOME, .set = nodes});
 }
 
 /* Some leaders replicate only with a heartbeat, or after a probe. */
 static void write_at(struct writer *w, node_id leader, node_set nodes, text_id command) {
-    add(w, (struct statement){.form = FORM_PROPOSE, .node = leader, .name = command});
+    add_continued(w, (struct statement){.form = FORM_PROPOSE, .node = leader, .name = command});
     settle(w, nodes);
     for (int i = 0; i < 2; i++) {
         act(w, FORM_HEARTBEAT, leader);
@@ -83,7 +83,8 @@ static void separate_voters(struct writer *w) {
         if (may_crash && ((crashes_peers && id != p->witness) || flip(w))) act(w, FORM_CRASH, id);
     act(w, FORM_HEAL, 0);
     if (others != 0)
-        add(w, (struct statement){.form = FORM_PARTITION, .set = p->voters, .other = others});
+        add_continued(
+            w, (struct statement){.form = FORM_PARTITION, .set = p->voters, .other = others});
     FOR_EACH_NODE (id, p->voters) act(w, FORM_RESTART, id);
 }
 
@@ -92,7 +93,7 @@ static void elect_witness(struct writer *w) {
     const struct continuation *p = w->plan;
     if (flip(w)) settle(w, p->voters);
     if (p->lease_us != 0)
-        add(w, (struct statement){.clause = CLAUSE_AFTER, .clause_us = p->lease_us});
+        add_continued(w, (struct statement){.clause = CLAUSE_AFTER, .clause_us = p->lease_us});
     if (flip(w)) act(w, FORM_ELECT, p->witness);
     for (int i = 0; i < 3; i++) {
         act(w, FORM_TIMEOUT, p->witness);
@@ -130,7 +131,8 @@ static size_t write_variant(struct shrinker *k, const void *plan, size_t variant
         delay_witness(k->candidate, kept, p->witness);
     if (p->read == 0) let_rival_finish(&w);
     else if (recorded[kept].clause == CLAUSE_AT)
-        add(&w, (struct statement){.clause = CLAUSE_AT, .clause_us = recorded[kept].clause_us});
+        add_continued(
+            &w, (struct statement){.clause = CLAUSE_AT, .clause_us = recorded[kept].clause_us});
     separate_voters(&w);
     /* A lease may outlast only an election that the nodes have begun by themselves. */
     const bool is_forced = !p->is_electing && (p->read == 0 || flip(&w));
@@ -142,7 +144,7 @@ static size_t write_variant(struct shrinker *k, const void *plan, size_t variant
     for (size_t i = kept; i < p->recorded; i++) {
         struct statement later = recorded[i];
         if (is_forced && later.clause == CLAUSE_AT) later.clause_us += p->lease_us;
-        add(&w, later);
+        add_continued(&w, later);
     }
     return shrink_close_gaps(k, (size_t)(w.next - k->candidate));
 }

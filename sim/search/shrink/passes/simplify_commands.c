@@ -136,7 +136,7 @@ static void replace_word(const char *text, const char *word, const char *by, cha
 }
 
 /* The commands of the scenario by their names, before and after a replacement. */
-struct renaming {
+struct command_renaming {
     size_t count;
     text_id old[COMMANDS_MAX], new[COMMANDS_MAX];
 };
@@ -156,7 +156,7 @@ static bool replace_text(const struct shrinker *k, const struct statement *state
            drawn_texts_include(node_machine(k->simulator->cluster->impl), is_query, text);
 }
 
-static text_id rename_command(struct scenario *s, struct renaming *r, text_id name,
+static text_id rename_command(struct scenario *s, struct command_renaming *r, text_id name,
                               const char *text) {
     char renamed[COMMAND_NAME_SIZE];
     for (size_t i = 0; i < r->count; i++)
@@ -169,7 +169,7 @@ static text_id rename_command(struct scenario *s, struct renaming *r, text_id na
 
 static bool try_word(struct shrinker *k, const char *word, const char *by) {
     struct scenario *s = &k->scenario;
-    struct renaming r = {0};
+    struct command_renaming r = {0};
     char text[COMMAND_NAME_SIZE];
     for (size_t i = 0; i < s->statement_count; i++) {
         struct statement *c = &k->candidate[i];

@@ -95,7 +95,7 @@ enum { OFFSETS = sizeof offsets / sizeof offsets[0] };
 static const enum form timer_forms[] = {FORM_TIMEOUT, FORM_HEARTBEAT, FORM_TIMER};
 enum { TIMER_FORMS = sizeof timer_forms / sizeof timer_forms[0] };
 /* A stall has counted the locks of the timer, too, so each way is also tried with one lock less. */
-enum { PLAIN_WAYS = OFFSETS * TIMER_FORMS, WAYS = 2 * PLAIN_WAYS };
+enum { PLAIN_WAYS = OFFSETS * TIMER_FORMS, TIMER_WAYS = 2 * PLAIN_WAYS };
 
 /* REQUIRES: the last statement of the scenario is that of shrink_grow(). */
 static size_t with_timer(struct shrinker *k, const void *context, size_t index) {
@@ -130,7 +130,7 @@ static size_t count_overdue(const struct shrinker *k) {
 static bool state_timer(struct shrinker *k, struct overdue o) {
     if (!shrink_grow(k)) return false;
     k->overdue_max = count_overdue(k) - 1;
-    if (shrink_search(k, with_timer, &o, 0, WAYS) < WAYS) return true;
+    if (shrink_search(k, with_timer, &o, 0, TIMER_WAYS) < TIMER_WAYS) return true;
     k->scenario.statement_count--;
     return false;
 }

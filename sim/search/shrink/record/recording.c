@@ -29,19 +29,19 @@ struct recorded {
     bool is_brief; /* If the plain ending fails, the exact one is taken without a replay. */
 };
 
-static struct player player;
+static struct player recorded_player;
 
 static void run(void *context) {
     struct recorded *r = context;
     if (r->scenario != NULL)
-        scenario_play(&player, r->simulator, r->scenario, &r->options, &r->played);
+        scenario_play(&recorded_player, r->simulator, r->scenario, &r->options, &r->played);
     else run_execute(r->simulator, r->config, r->choices, &r->result);
 }
 
 /* The name that the played scenario gave a recorded operation, or the recorded name itself. */
 static text_id given_name(const struct scenario *played, text_id recorded, struct scenario *out) {
     uint64_t operation = client_history_recorded(scenario_text(out, recorded));
-    text_id given = operation != 0 ? client_history_name(&player.history, operation) : 0;
+    text_id given = operation != 0 ? client_history_name(&recorded_player.history, operation) : 0;
     if (given == 0) return recorded;
     const char *name = scenario_text(played, given);
     return scenario_add_text(out, name, strlen(name));
@@ -68,9 +68,9 @@ static void restore_read_names(const struct scenario *played, struct scenario *o
     for (struct statement *s = out->statements; s < out->statements + out->statement_count; s++) {
         if (s->form != FORM_READ) continue;
         const uint64_t handle = client_history_recorded(scenario_text(out, s->value));
-        for (uint32_t i = 0; i < player.history.read_count; i++) {
-            const char *name = scenario_text(played, player.history.reads[i].name);
-            if (player.history.reads[i].handle == handle)
+        for (uint32_t i = 0; i < recorded_player.history.read_count; i++) {
+            const char *name = scenario_text(played, recorded_player.history.reads[i].name);
+            if (recorded_player.history.reads[i].handle == handle)
                 s->value = scenario_add_text(out, name, strlen(name));
         }
     }
@@ -129,8 +129,8 @@ static void record_once(struct recorded *r, const char *title, const struct clus
         restore_texts(r->simulator, r->scenario, &out->scenario);
 }
 
-static struct signature play(struct simulator *s, const struct scenario *scenario, uint64_t seed,
-                             struct play_result *out) {
+static struct signature play_recording(struct simulator *s, const struct scenario *scenario,
+                                       uint64_t seed, struct play_result *out) {
     struct recorded r = {
         .simulator = s,
         .scenario = scenario,
@@ -144,12 +144,13 @@ static struct signature play(struct simulator *s, const struct scenario *scenari
 struct signature recording_try_seed(struct simulator *s, const struct scenario *scenario,
                                     uint64_t seed) {
     struct play_result unused;
-    return play(s, scenario, seed, &unused);
+    return play_recording(s, scenario, seed, &unused);
 }
 
 static bool reproduces(struct simulator *s, const struct recording *recording,
                        struct play_result *out) {
-    const struct signature f = play(s, &recording->scenario, setup_seed(&recording->scenario), out);
+    const struct signature f =
+        play_recording(s, &recording->scenario, setup_seed(&recording->scenario), out);
     return signature_matches(&f, &recording->failure);
 }
 
@@ -158,7 +159,7 @@ bool recording_repeats_run(struct simulator *s, const struct recording *recordin
     struct play_result played;
     if (recording->failure.is_found) return !recording->loses_failure;
     s->cluster->observer = &traffic.observer;
-    play(s, &recording->scenario, setup_seed(&recording->scenario), &played);
+    play_recording(s, &recording->scenario, setup_seed(&recording->scenario), &played);
     s->cluster->observer = NULL;
     return played.skipped == 0 && traffic.hash == recording->traffic;
 }
@@ -282,8 +283,8 @@ static check_set earlier_checks(struct recorded probe) {
 }
 
 /* The recorded times are the real ones, and a variation is recorded with its own random numbers. */
-static struct cluster_config config_of(const struct simulator *s, const struct scenario *scenario,
-                                       uint64_t seed) {
+static struct cluster_config recorded_config(const struct simulator *s,
+                                             const struct scenario *scenario, uint64_t seed) {
     struct cluster_config config = setup_read(scenario, seed).settings.config;
     needs_scale(s->cluster->impl, &config);
     if (variation_is_wanted(scenario, seed)) variation_reseed(s->cluster->impl, seed, &config);
@@ -299,7 +300,7 @@ static void record_shrunk(struct simulator *s, const struct scenario *scenario, 
     struct recorded r = {.simulator = s,
                          .scenario = scenario,
                          .options = {.seed = setup_seed(scenario), .is_lenient = true}};
-    const struct cluster_config config = config_of(s, scenario, r.options.seed);
+    const struct cluster_config config = recorded_config(s, scenario, r.options.seed);
     record_once(&r, "A recorded scenario", &config, ending, out);
 }
 
@@ -318,7 +319,7 @@ void recording_with_names(struct simulator *s, const struct scenario *scenario,
 
 void recording_of_scenario(struct simulator *s, const struct scenario *scenario, uint64_t seed,
                            struct recording *out) {
-    const struct cluster_config config = config_of(s, scenario, seed);
+    const struct cluster_config config = recorded_config(s, scenario, seed);
     const struct statement *title = scenario_find(scenario, FORM_TITLE);
     struct recorded r = {.simulator = s, .scenario = scenario, .options = {.seed = seed}};
     /* The statements of a reproducer are skipped when they are not enabled, as in the shrinker. */

@@ -20,13 +20,13 @@ void short_runs_draw(const struct short_runs *runs, struct short_run run,
 
 /* ---- seeds as trials ---- */
 
-struct search {
+struct short_search {
     const struct short_runs *runs;
     uint32_t steps;
 };
 
-static uint64_t prepare_seed(void *context, size_t seed, struct trial *trial) {
-    const struct search *search = context;
+static uint64_t prepare_short_seed(void *context, size_t seed, struct trial *trial) {
+    const struct short_search *search = context;
     struct seed_trial *c = (struct seed_trial *)trial->data;
     short_runs_draw(search->runs, (struct short_run){seed, search->steps}, &c->config, &c->choices);
     if (config_problem(&c->config) != NULL) return 0;
@@ -48,14 +48,14 @@ const struct violation *seed_trial_run(struct simulator *s, void *data) {
 static struct short_run search_seeds(struct short_runs *runs, struct trials *t, uint32_t steps,
                                      uint64_t limit) {
     enum { SEED_END = 100000 }; /* A seed whose settings are invalid takes no work. */
-    struct search search = {runs, steps};
+    struct short_search search = {runs, steps};
     struct budget budget = {runs->budget.spent, limit};
     const struct trial_series series = {.wanted = runs->failure,
                                         .budget = &budget,
                                         .data_size = sizeof(struct seed_trial),
                                         .events = runs->events,
                                         .context = &search,
-                                        .prepare = prepare_seed,
+                                        .prepare = prepare_short_seed,
                                         .run = seed_trial_run};
     const uint64_t replays = t->replays;
     const size_t seed = trials_search(t, &series, runs->tried + 1, SEED_END);

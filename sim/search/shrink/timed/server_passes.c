@@ -116,7 +116,7 @@ static void remove_each_class(struct shrinker *k, size_t variants) {
     enum { NOISE_FACTOR = 6 };
     remove_classes(k, MINOR_CLASSES, variants);
     if (shrink_is_long(k)) remove_classes(k, 1u << CLASS_NOISE, NOISE_FACTOR * variants);
-    for (unsigned class = 0; class < CLASS_KEPT; class ++) remove_classes(k, 1u << class, variants);
+    for (unsigned class = 0; class < CLASS_KEPT; class++) remove_classes(k, 1u << class, variants);
 }
 
 /* ---- bursts and cuts ---- */
@@ -236,8 +236,8 @@ static bool has_fixed_times(const struct scenario *s) {
 }
 
 void shrink_server_run(struct shrinker *k) {
-    enum { VARIANTS_MAX = 4, SHORT_STATEMENTS = 10, LONG_STATEMENTS = 25 };
-    for (size_t variants = 1; variants <= VARIANTS_MAX && !shrink_is_over(k);) {
+    enum { SERVER_VARIANTS_MAX = 4, SHORT_STATEMENTS = 10, LONG_STATEMENTS = 25 };
+    for (size_t variants = 1; variants <= SERVER_VARIANTS_MAX && !shrink_is_over(k);) {
         const size_t before = shrink_length(&k->scenario);
         remove_unplayed(k);
         remove_classes(k, MINOR_CLASSES, 2 * variants);

@@ -40,7 +40,7 @@ struct follower {
 };
 
 /* Until the end, each statement has its time since the start. */
-static void add(struct follower *f, uint64_t at_us, struct statement s) {
+static void add_to_term(struct follower *f, uint64_t at_us, struct statement s) {
     size_t position = f->out->statement_count;
     while (f->out->statements[position - 1].clause_us > at_us) position--;
     s.clause = CLAUSE_AFTER;
@@ -57,7 +57,7 @@ static void add_fault(struct follower *f, struct statement s) {
         s.cause.source = f->news.source;
         s.cause.kind = (uint8_t)f->news.kind;
     }
-    add(f, f->c->clock_us, s);
+    add_to_term(f, f->c->clock_us, s);
 }
 
 static void follow_messages(struct follower *f) {
@@ -82,9 +82,9 @@ static node_id find_last(const struct cluster *c, node_id leader) {
 /* A variant may begin at each statement that has a `leader`, and its `source` then lags. */
 static void add_election(struct follower *f, uint64_t at_us, enum form form, node_id id) {
     const node_id leader = f->c->steps <= f->cited_step ? f->leader : 0;
-    add(f, at_us,
-        (struct statement){form, .node = id, .source = find_last(f->c, f->leader),
-                           .leader = leader});
+    add_to_term(f, at_us,
+                (struct statement){form, .node = id, .source = find_last(f->c, f->leader),
+                                   .leader = leader});
 }
 
 /* A candidate has not heard of its rivals in the same term. */
@@ -93,8 +93,8 @@ static void hide_rivals(struct follower *f, node_id id) {
         const struct followed *r = &f->nodes[rival];
         if (r->role.role < NODE_CANDIDATE || r->role.term != f->nodes[id].role.term) continue;
         if (r->election_us > 0)
-            add(f, r->election_us - 1,
-                (struct statement){FORM_CUT_ONE_WAY, .source = rival, .node = id});
+            add_to_term(f, r->election_us - 1,
+                        (struct statement){FORM_CUT_ONE_WAY, .source = rival, .node = id});
     }
 }
 
@@ -123,7 +123,7 @@ static void follow_life(struct follower *f, node_id id) {
     if (!p->is_alive && !n->is_down)
         add_fault(f, (struct statement){FORM_CRASH, .node = id, .count = n->kept});
     if (p->is_alive && n->is_down)
-        add(f, f->c->clock_us, (struct statement){FORM_RESTART, .node = id});
+        add_to_term(f, f->c->clock_us, (struct statement){FORM_RESTART, .node = id});
     n->is_down = !p->is_alive;
 }
 
@@ -142,7 +142,7 @@ static void follow_statement(struct follower *f, const struct scenario *from, st
     if (is_copied(&s)) {
         const char *name = scenario_text(from, s.name);
         if (s.form == FORM_KV_CALL) s.name = scenario_add_text(f->out, name, strlen(name));
-        if (statement_has(&s, TRAIT_REQUEST)) add(f, f->c->clock_us, s);
+        if (statement_has(&s, TRAIT_REQUEST)) add_to_term(f, f->c->clock_us, s);
         else add_fault(f, s);
     }
     FOR_EACH_NODE (id, cluster_ids(f->c)) {
@@ -195,7 +195,7 @@ bool term_outline_write(struct player *p, struct simulator *simulator,
     mean.latency_us_min += (mean.latency_us_max - mean.latency_us_min) / 2;
     mean.sync_us_min += (mean.sync_us_max - mean.sync_us_min) / 2;
     if (!timed_scenario_copy_head(from, &mean, f.c->impl->name, out)) return false;
-    for (int i = 0; i < OPENING_LENGTH; i++) add(&f, 0, (struct statement){0});
+    for (int i = 0; i < OPENING_LENGTH; i++) add_to_term(&f, 0, (struct statement){0});
     const size_t first = out->statement_count;
     scenario_play_begin(p, simulator, from, &options, &result);
     for (size_t i = 0; i < from->statement_count && !p->has_ended && !out->has_failed; i++) {

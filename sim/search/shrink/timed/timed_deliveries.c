@@ -30,15 +30,15 @@ static void rename_packet(const struct cluster *c, struct statement *s) {
     s->nth = nth == 1 ? 0 : nth;
 }
 
-struct renaming {
+struct delivery_renaming {
     struct simulator *simulator;
     struct scenario *scenario;
 };
 
-static void replay(void *context) {
+static void replay_deliveries(void *context) {
     static struct player player;
     static struct play_result result;
-    const struct renaming *r = context;
+    const struct delivery_renaming *r = context;
     const struct play_options options = {.seed = setup_seed(r->scenario), .is_lenient = true};
     scenario_play_begin(&player, r->simulator, r->scenario, &options, &result);
     for (size_t i = 0; i < r->scenario->statement_count; i++) {
@@ -53,7 +53,8 @@ static void replay(void *context) {
 
 void timed_deliveries_rename(struct simulator *simulator, struct scenario *s) {
     struct crash crash;
-    crash_trap_play_unforked(simulator, replay, &(struct renaming){simulator, s}, 0, &crash);
+    crash_trap_play_unforked(simulator, replay_deliveries,
+                             &(struct delivery_renaming){simulator, s}, 0, &crash);
     for (size_t i = 0; i < s->statement_count; i++)
         if (s->statements[i].form == FORM_DELIVER) s->statements[i].packet_hash = 0;
 }

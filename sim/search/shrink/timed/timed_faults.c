@@ -139,7 +139,8 @@ static void note_delivery(struct conversion *v, const struct cluster *c, uint32_
     state_arrival(v, slot, p, now_us + (was_down && node->affected_us == now_us));
 }
 
-static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
+static void observe_timed_fault(struct observer *self, const struct cluster *c,
+                                const struct performed *p) {
     struct conversion *v = (struct conversion *)self;
     const struct action *a = p->action;
     if (a->type == ACTION_SYNC)
@@ -339,7 +340,7 @@ void timed_faults_state(struct simulator *simulator, struct cluster_config *conf
                         struct scenario *recording) {
     static struct conversion v;
     struct crash crash;
-    v = (struct conversion){.observer.observe = observe,
+    v = (struct conversion){.observer.observe = observe_timed_fault,
                             .simulator = simulator,
                             .config = config,
                             .recording = recording,

@@ -23,7 +23,7 @@ static bool is_removable(const struct shrinker *k, const struct statement *s) {
            s->form != FORM_LIVENESS;
 }
 
-static uint32_t place_of(const struct shrinker *k, const struct statement *stall) {
+static uint32_t timed_place_of(const struct shrinker *k, const struct statement *stall) {
     return stall_place_hash(
         scenario_text(&k->scenario, stall->name != 0 ? stall->name : stall->value));
 }
@@ -109,7 +109,7 @@ static void thin_out(struct shrinker *k, size_t variant) {
     for (struct statement *s = k->candidate; s < k->candidate + k->scenario.statement_count; s++) {
         if (!timed_is_noise(k, s)) continue;
         uint64_t random =
-            (uint64_t)variant << 32 | (s->form == FORM_STALL ? place_of(k, s) : s->form);
+            (uint64_t)variant << 32 | (s->form == FORM_STALL ? timed_place_of(k, s) : s->form);
         if (random_below(&random, KEPT_ONE_IN) != 0) s->form = FORM_REMOVED;
     }
 }
@@ -174,7 +174,7 @@ static bool is_selected(const struct shrinker *k, const struct omission *r, size
     if (!is_removable(k, s)) return false;
     if (r->selection == OF_NOISE) return timed_is_noise(k, s);
     if (r->selection == OF_PLACES)
-        return s->form == FORM_STALL && place_of(k, s) % r->key_count == r->key;
+        return s->form == FORM_STALL && timed_place_of(k, s) % r->key_count == r->key;
     if (r->selection == OF_KEYS)
         return statement_has(s, TRAIT_KEY) && s->key % r->key_count == r->key &&
                !k->played[position].is_in_setup;
@@ -238,7 +238,7 @@ struct gap {
     uint64_t saved_us;
 };
 
-static size_t edit_gap(struct shrinker *k, const void *context, size_t variant) {
+static size_t edit_timed_gap(struct shrinker *k, const void *context, size_t variant) {
     const struct gap *gap = context;
     shrink_copy(k);
     timed_skip(k, gap->position, gap->saved_us, k->candidate[gap->position].clause_us);
@@ -254,7 +254,7 @@ static void close_gaps(struct shrinker *k, size_t variants) {
             (s[-1].clause != CLAUSE_AT && grammar_table[s[-1].form].kind != KIND_HEAD))
             continue;
         for (uint64_t units = (s->clause_us - s[-1].clause_us) / unit_us; units > 0; units /= 2)
-            if (shrink_search(k, edit_gap, &(struct gap){i, units * unit_us}, 0, variants) <
+            if (shrink_search(k, edit_timed_gap, &(struct gap){i, units * unit_us}, 0, variants) <
                 variants)
                 break;
     }
@@ -328,9 +328,9 @@ static void remove_finely(struct shrinker *k, size_t variants) {
 
 /* Variants make each rejection more costly, so their number grows only while a scenario stays long. */
 void shrink_timed_run(struct shrinker *k) {
-    enum { VARIANTS_MAX = 8, SHORT_STATEMENTS = 12 };
+    enum { TIMED_VARIANTS_MAX = 8, SHORT_STATEMENTS = 12 };
     drop_maintenance(k);
-    for (size_t variants = 2; variants <= VARIANTS_MAX && !shrink_is_over(k);) {
+    for (size_t variants = 2; variants <= TIMED_VARIANTS_MAX && !shrink_is_over(k);) {
         const size_t before = k->scenario.statement_count;
         remove_coarsely(k, variants);
         simplify_nodes(k);

@@ -65,14 +65,14 @@ static void replace_node(struct statement *s, node_id id, node_id alias) {
     s->other &= ~node_bit(id);
 }
 
-enum { NAMES_MAX = 4 };
+enum { ROLE_NAMES_MAX = 4 };
 
 /* `follower` may stand for another node than before, so the candidates differ in their seeds. */
 static size_t edit_roles(struct shrinker *k, const void *context, size_t index) {
     (void)context;
     node_id aliases[NODE_MAX + 1] = {0}, name_count = 0, leader = 0;
     size_t count = 0;
-    for (size_t i = 0; i < k->scenario.statement_count - NAMES_MAX; i++) {
+    for (size_t i = 0; i < k->scenario.statement_count - ROLE_NAMES_MAX; i++) {
         struct statement s = k->scenario.statements[i];
         if (s.form == FORM_SEED) s.seed += index;
         if (k->played[i].leader != leader) leader = 0;
@@ -80,7 +80,7 @@ static size_t edit_roles(struct shrinker *k, const void *context, size_t index) 
             if (k->played[i].leader == id && leader == 0) aliases[leader = id] = SCENARIO_LEADER;
             else if (aliases[id] == 0) aliases[id] = SCENARIO_FOLLOWER;
             if (aliases[id] < SCENARIO_FIRST_NAME && needs_name(k, i, id)) {
-                if (name_count == NAMES_MAX) return 0;
+                if (name_count == ROLE_NAMES_MAX) return 0;
                 k->candidate[count++] =
                     (struct statement){FORM_LET, s.clause, s.clause_us, .node = aliases[id],
                                        .name = k->scenario.names[name_count]};
@@ -99,7 +99,7 @@ void timed_use_roles(struct shrinker *k) {
     if (node_set_count(all_nodes(k)) == 1) return;
     timed_join_nodes(k);
     k->options.follows_leaders = false;
-    for (int i = 0; i < NAMES_MAX; i++) {
+    for (int i = 0; i < ROLE_NAMES_MAX; i++) {
         const text_id name = scenario_add_text(&k->scenario, &"abcd"[i], 1);
         scenario_add_name(&k->scenario, &(struct statement){FORM_LET, .name = name});
         if (!shrink_grow(k)) return;

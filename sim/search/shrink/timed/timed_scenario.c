@@ -15,7 +15,7 @@ static bool sets(const struct scenario *s, const struct statement *line, const c
     return line->form == FORM_SET && strcmp(scenario_text(s, line->name), name) == 0;
 }
 
-static bool is_kept(const struct scenario *s, const struct statement *line) {
+static bool is_statement_kept(const struct scenario *s, const struct statement *line) {
     if (line->form == FORM_SET)
         return strcmp(scenario_text(s, line->value), "manual") != 0 && !sets(s, line, "latency") &&
                !sets(s, line, "sync-time");
@@ -45,7 +45,7 @@ static uint64_t select_statements(struct scenario *s) {
         if (line.clause == CLAUSE_AT && line.clause_us > end_us) end_us = line.clause_us;
         if (line.form == FORM_LIVENESS) line.clause = CLAUSE_AT;
         if (line.form == FORM_LIVENESS) line.clause_us = end_us;
-        if (is_kept(s, &line)) s->statements[count++] = line;
+        if (is_statement_kept(s, &line)) s->statements[count++] = line;
     }
     s->statement_count = count;
     qsort(s->statements, count, sizeof s->statements[0], compare_statements);
@@ -62,7 +62,7 @@ static void prepend(struct scenario *s, const char *line) {
 
 /* Fixed times keep a removed packet or sync from changing those of all later ones. A node that exits
  * should wait for its `restart`. */
-static void add_head(struct scenario *s, const struct cluster_config *config) {
+static void add_timed_head(struct scenario *s, const struct cluster_config *config) {
     char line[80];
     snprintf(line, sizeof line, "set sync-time %uus..%uus", config->sync_us_min,
              config->sync_us_min);
@@ -74,7 +74,7 @@ static void add_head(struct scenario *s, const struct cluster_config *config) {
     prepend(s, "seed 1");
 }
 
-static void add_at(struct scenario *s, uint64_t at_us, struct statement line) {
+static void add_statement_at(struct scenario *s, uint64_t at_us, struct statement line) {
     line.clause = CLAUSE_AT;
     line.clause_us = at_us;
     scenario_add(s, &line);
@@ -84,10 +84,10 @@ static void add_commands(struct scenario *s, const struct cluster_config *config
     for (node_id id = 1; id <= config->nodes; id++) {
         char name[24];
         const int length = snprintf(name, sizeof name, "\"last=%u\"", id);
-        add_at(s, at_us,
-               (struct statement){.form = FORM_PROPOSE,
-                                  .node = id,
-                                  .name = scenario_add_text(s, name, (size_t)length)});
+        add_statement_at(s, at_us,
+                         (struct statement){.form = FORM_PROPOSE,
+                                            .node = id,
+                                            .name = scenario_add_text(s, name, (size_t)length)});
     }
 }
 
@@ -103,16 +103,17 @@ static void add_gets(struct scenario *s, const struct cluster_config *config, ui
     }
     for (uint32_t i = 0; i < count; i++)
         for (node_id id = 1; id <= config->nodes; id++)
-            add_at(s, at_us, (struct statement){.form = FORM_KV_GET, .node = id, .nth = keys[i]});
+            add_statement_at(s, at_us,
+                             (struct statement){.form = FORM_KV_GET, .node = id, .nth = keys[i]});
 }
 
 /* A lost write may show only once its node is up again, and it is read, or another write has taken its place. */
 static void add_recovery(struct scenario *s, const struct node_impl *impl,
                          const struct cluster_config *config, uint64_t at_us) {
     const uint64_t elected_us = at_us + config->election_us_max + config->election_us_min;
-    add_at(s, at_us, (struct statement){.form = FORM_END_FAULTS});
+    add_statement_at(s, at_us, (struct statement){.form = FORM_END_FAULTS});
     for (node_id id = 1; id <= config->nodes; id++)
-        add_at(s, at_us, (struct statement){.form = FORM_RESTART, .node = id});
+        add_statement_at(s, at_us, (struct statement){.form = FORM_RESTART, .node = id});
     if (node_takes_commands(impl)) add_commands(s, config, elected_us);
     add_gets(s, config, elected_us);
     scenario_add(s, &(struct statement){.form = FORM_RUN, .time_us = config->election_us_max});
@@ -123,7 +124,7 @@ bool timed_scenario_convert(struct simulator *simulator, const struct cluster_co
     struct cluster_config fastest = *config;
     timed_faults_state(simulator, &fastest, recording);
     const uint64_t end_us = select_statements(recording);
-    add_head(recording, &fastest);
+    add_timed_head(recording, &fastest);
     if (scenario_find(recording, FORM_LIVENESS) == NULL)
         add_recovery(recording, simulator->cluster->impl, config, end_us);
     else
@@ -196,6 +197,6 @@ bool timed_scenario_copy_head(const struct scenario *recording, const struct clu
         head.statement_count++;
     if (!copy(&head, node, out)) return false;
     select_statements(out);
-    add_head(out, config);
+    add_timed_head(out, config);
     return true;
 }

@@ -56,7 +56,7 @@ struct builder {
     bool awaits_leader; /* The next statement waits for an election. */
 };
 
-static void add(struct builder *b, struct statement s) {
+static void add_tear(struct builder *b, struct statement s) {
     s.clause = CLAUSE_AT;
     s.clause_us = b->at_us;
     s.leader = b->awaits_leader ? LEADER : 0;
@@ -70,22 +70,24 @@ static void await_leader(struct builder *b) {
 }
 
 static void add_put(struct builder *b) {
-    add(b, (struct statement){FORM_KV_PUT, .node = LEADER, .key = 1, .written = ++b->puts});
+    add_tear(b, (struct statement){FORM_KV_PUT, .node = LEADER, .key = 1, .written = ++b->puts});
 }
 
 static void add_torn_crashes(struct builder *b, const struct tear_kind *kind, node_set victims) {
     const uint64_t wait_us = b->timeout_us / 2;
     FOR_EACH_NODE (id, victims)
-        add(b, (struct statement){FORM_SYNC_HANG, .node = id, .time_us = b->at_us + wait_us + 1});
+        add_tear(b,
+                 (struct statement){FORM_SYNC_HANG, .node = id, .time_us = b->at_us + wait_us + 1});
     add_put(b);
     b->at_us += wait_us;
     FOR_EACH_NODE (id, victims) {
-        add(b, (struct statement){kind->tear.form, .node = id, .nth = kind->tear.nth,
-                                  .count = kind->tear.count, .has_option = kind->tear.has_option});
-        add(b, (struct statement){FORM_CRASH, .node = id, .count = kind->kept});
+        add_tear(b, (struct statement){kind->tear.form, .node = id, .nth = kind->tear.nth,
+                                       .count = kind->tear.count,
+                                       .has_option = kind->tear.has_option});
+        add_tear(b, (struct statement){FORM_CRASH, .node = id, .count = kind->kept});
     }
     b->at_us += wait_us;
-    FOR_EACH_NODE (id, victims) add(b, (struct statement){FORM_RESTART, .node = id});
+    FOR_EACH_NODE (id, victims) add_tear(b, (struct statement){FORM_RESTART, .node = id});
 }
 
 bool timed_tears_isolate(const struct recording *recording, const char *node, size_t index,
@@ -106,8 +108,8 @@ bool timed_tears_isolate(const struct recording *recording, const char *node, si
     b.at_us += b.timeout_us;
     FOR_EACH_NODE (id, all) {
         const bool is_needed = node_set_has(torn, id) || config->nodes == 2;
-        add(&b, (struct statement){is_needed ? FORM_CRASH : FORM_STOP, .node = id});
+        add_tear(&b, (struct statement){is_needed ? FORM_CRASH : FORM_STOP, .node = id});
     }
-    add(&b, (struct statement){.form = FORM_LIVENESS});
+    add_tear(&b, (struct statement){.form = FORM_LIVENESS});
     return true;
 }
