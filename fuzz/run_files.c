@@ -45,7 +45,7 @@ static int has_options(int argc, char **argv) {
 int main(int argc, char **argv) {
     if (has_options(argc, argv)) {
         fprintf(stderr,
-                "%s was built without libFuzzer; install clang and libclang-rt-dev, "
+                "%s was built without libFuzzer; install clang-22 and libclang-rt-22-dev, "
                 "and run './dev fuzz'\n",
                 argv[0]);
         return EXIT_USAGE;

@@ -66,7 +66,7 @@ static void write_entries(FILE *out, const struct gallery *g) {
 }
 
 void gallery_write(FILE *out, const struct gallery *g) {
-    const char *rest = page_write_until(out, gallery_template, "@title@");
+    const char *rest = page_write_until(out, (const char *)gallery_template, "@title@");
     page_add_html(out, g->title);
     rest = page_write_until(out, rest, "@heading@");
     page_add_html(out, g->title);

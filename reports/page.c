@@ -261,7 +261,7 @@ const char *page_write_until(FILE *out, const char *template, const char *mark) 
 
 bool page_write(FILE *out, const struct page_run *runs, size_t count,
                 const struct page_place *place) {
-    const char *rest = page_write_until(out, page_template, "@title@");
+    const char *rest = page_write_until(out, (const char *)page_template, "@title@");
     page_add_html(out, outcome_of(runs[0].about));
     fputs(" - ", out);
     page_add_html(out, runs[0].about->title);

@@ -2,9 +2,9 @@
 #ifndef PAGE_TEMPLATE_H
 #define PAGE_TEMPLATE_H
 
-extern const char page_template[];     /* reports/viewer */
-extern const char gallery_template[];  /* reports/viewer: the page that lists others */
-extern const char campaign_template[]; /* reports/viewer: the overview of a campaign */
-extern const char play_template[];     /* reports/play */
+extern const unsigned char page_template[];     /* reports/viewer */
+extern const unsigned char gallery_template[];  /* reports/viewer: the page that lists others */
+extern const unsigned char campaign_template[]; /* reports/viewer: the overview of a campaign */
+extern const unsigned char play_template[];     /* reports/play */
 
 #endif

@@ -2,7 +2,7 @@
 # oss_fuzz.sh [CLANG] - runs the build script of OSS-Fuzz and ClusterFuzzLite as they do, without their images,
 # and each target over its seeds. Run it from the root of the project; it takes two minutes.
 set -eu
-clang=${1:-clang-19}
+clang=${1:-clang-22}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 

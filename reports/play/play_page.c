@@ -55,7 +55,7 @@ static bool add_mutants(struct packed *out, const char *scenario) {
 
 bool play_page_write(FILE *out, const char *title, const char *scenario) {
     struct packed packed;
-    const char *rest = page_write_until(out, play_template, "@title@");
+    const char *rest = page_write_until(out, (const char *)play_template, "@title@");
     page_add_html(out, title);
     rest = page_write_until(out, rest, "@text@");
     page_add_html(out, scenario);

@@ -18,8 +18,8 @@ done
 
 # lld writes the addresses of a position-independent program only into its relocations.
 if is_full; then
-    require ld.lld-19
-    mkdir linker && ln -s "$(command -v ld.lld-19)" linker/ld.lld
+    require ld.lld-22
+    mkdir linker && ln -s "$(command -v ld.lld-22)" linker/ld.lld
     command_exits 0 go build -buildmode=pie -ldflags="-s -w -linkmode=external -extldflags '-B$work/linker -fuse-ld=lld'" -o selecting "$programs/selecting.go"
     simulate wait.scn && has simulated laps
 fi

@@ -15,7 +15,7 @@ ln -s "$real_targets/mutants" "$real_targets/dialects" .
 printf '%s\n' '#!/bin/sh' '[ "$1" != fuzz ] || { shift && set -- fuzz -j 1 "$@"; }' "exec '$work/raftsim' \"\$@\"" >one-worker
 chmod +x one-worker
 raftsim=$work/one-worker
-rejects "install clang and libclang-rt-dev" fuzz --time 1s
+rejects "install clang-22 and libclang-rt-22-dev" fuzz --time 1s
 prints "'./dev fuzz'" "'pipx install --force .'"
 
 # The targets of a test build only replay files.

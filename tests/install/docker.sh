@@ -14,6 +14,7 @@ while read instruction first second third <&3; do
     'RUN '*) inside "$stage" "export CFLAGS='-O0 -fno-lto'; $first $second $third" ;;
     'COPY .') clone_into "$work/$stage$second" && rm -rf "$work/$stage$second/.git" ;;
     'COPY --from='*) cp -aT "$work/${first#--from=}$second" "$work/$stage$third" ;;
+    'ENV '*) environment="export $first;" ;;
     'WORKDIR '*) directory=$first && mkdir "$work/$stage$directory" ;;
     '# '* | ' ') ;;
     *) echo "docker.sh cannot carry out: $instruction $first" && exit 1 ;;
@@ -27,12 +28,12 @@ lab() {
     shift 2
     rm -rf "$work/image$directory/src"
     sdk/lab/tests/assemble.sh "$work/image$directory" 2025 "$@"
-    inside image "cd $directory && GOPROXY=off ${command:?} --seeds $seeds" || status=$?
+    inside image "$environment cd $directory && GOPROXY=off ${command:?} --seeds $seeds" || status=$?
     [ $status -eq "$expected" ]
 }
-inside image '/opt/finding.sh raftsim'
+inside image "${environment:?} /opt/finding.sh raftsim"
 lab 0 1..20
 lab 1 1..1000 stale
-for language in c go python; do inside image "cd $directory && raftsim new-node $language $language >/dev/null"; done
-inside image "cd $directory && make -s -C c test && (cd go && go test) && (cd python && pytest -q)"
+for language in c go python; do inside image "$environment cd $directory && raftsim new-node $language $language >/dev/null"; done
+inside image "$environment cd $directory && make -s -C c test && (cd go && go test) && (cd python && pytest -q)"
 echo passed

@@ -25,7 +25,7 @@ for source in . git+file:///opt/raftsim; do
     (cd 'my src' && CFLAGS='-O0 -fno-lto' pip install --quiet $source)
     /opt/raftsim/tests/digests/digests.sh raftsim /opt/raftsim/tests/digests/digests-256.golden
     /opt/finding.sh raftsim
-    raftsim fuzz 2>&1 | grep 'install clang and libclang-rt-dev'
+    raftsim fuzz 2>&1 | grep 'install clang-22 and libclang-rt-22-dev'
     raftsim new-node python mine >/dev/null
     (cd mine && rm -r raftsim && python3 -c 'import test_node; test_node.test_simulation()')
     rm -r mine

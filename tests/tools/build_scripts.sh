@@ -11,13 +11,11 @@ echo script >plain/a.js
 cp "$root"/fuzz/mutants/C01-*.patch plain/a.patch
 cp -R plain 'my [src] 2'
 
-page() { "$root/reports/page_template.sh" "$1/out.c" "$1/page.html" "$1/a.css" "$1/$2.js"; }
+page() { "$root/reports/page_template.sh" "$1/page.html" "$1/a.css" "$1/$2.js" >"$1/out.c"; }
 build_id() { "$root/sim/build_id.sh" "$1/out.c" log 1.0 "$1/a.css" "$1/$2.js"; }
-bytes() { "$root/tools/meson/embed_bytes.sh" "$1/out.c" name "$1/$2.js"; }
-texts() { "$root/sim/base/common/embed.sh" "$1/out.c" name "a=$1/$2.js"; }
 mutants() { "$root/fuzz/mutants/table.sh" "$1/out.c" "$1/$2.patch"; }
 
-for script in page build_id bytes texts mutants; do
+for script in page build_id mutants; do
     command_exits 0 $script plain a
     command_exits 0 $script 'my [src] 2' a
     command_exits 0 cmp plain/out.c 'my [src] 2/out.c'

@@ -4,7 +4,7 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require go cc cargo jq
-command -v llvm-cov-19 >/dev/null || require llvm-cov
+command -v llvm-cov-22 >/dev/null || require llvm-cov
 unreached='raftsim-out/line-coverage/unreached.txt'
 
 # reports ADAPTER FILE OPTION... - a short campaign reaches at least a third of the library's file, and none of the SDK is listed.

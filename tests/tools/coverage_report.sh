@@ -5,7 +5,7 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require go cc cargo jq
-command -v llvm-cov-19 >/dev/null || require llvm-cov
+command -v llvm-cov-22 >/dev/null || require llvm-cov
 quick_go_builds
 unset CARGO_TARGET_DIR
 export CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_DEBUG=0 # Line counters need neither.

@@ -67,7 +67,7 @@ dev 2 format
 matches err '^  Debian: +# no known package for: clang-format$'
 mock apt-cache 'echo "Package: $2"'
 dev 2 play
-matches err '^  Debian: +apt-get install clang-19 '
+matches err '^  Debian: +apt-get install clang-22 '
 
 # after CODE COMMAND... - calls a function of ./dev, and prints the programs that ./dev would then run.
 after() {

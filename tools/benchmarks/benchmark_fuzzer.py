@@ -256,7 +256,7 @@ def main() -> int:
     parser.add_argument("--raftsim", default="build/raftsim", help="the program for campaigns")
     parser.add_argument("--fuzzer", default="build-fuzz/raftsim", help="a build with libFuzzer")
     parser.add_argument("--earlier", type=absolute, metavar="CHECKOUT", help="a checkout of an earlier commit, with its build/raftsim")
-    parser.add_argument("--compiler", default="clang-19")
+    parser.add_argument("--compiler", default="clang-22")
     parser.add_argument("--trials", type=int, default=10)
     parser.add_argument("--seconds", type=float, default=15, help="the CPU time of a trial; with --earlier, its elapsed time")
     parser.add_argument("bugs", nargs="*", help="by default all of fuzz/rare; with --earlier, also the hosted mutants and three adapters")

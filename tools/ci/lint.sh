@@ -17,7 +17,7 @@ else
     deep_only='/tests/.*\.c$|^adapters/(dragonboat|etcd-server)/go\.mod|^adapters/.*/Cargo\.toml'
     find "$cache" -mindepth 1 -mtime +30 -delete 2>/dev/null
     LINT_CACHE=$cache/$({
-        for tool in "$tidy" shellcheck flake8 mypy node cargo-clippy javac; do "$tool" --version; done
+        for tool in "$tidy" shellcheck ruff mypy node cargo-clippy javac; do "$tool" --version; done
         go version
         find .clang-tidy adapters examples fuzz raft reports sdk sim tests -name .clang-tidy | sort | xargs cat
     } 2>&1 | sha256sum | cut -c 1-16)
@@ -94,10 +94,10 @@ lint_shell() {
     xargs -n 1 -P "$(nproc)" sh -c '{ cat "$1" && echo "$2"; } | "$0" shellcheck -x "$2"' "$cached" "$work/sourced" <"$work/scripts"
 }
 
-# PEP 8 asks for the space in a slice that E203 rejects. Tests need no types.
+# Tests need no types.
 lint_python() {
     typed=$(sources '*.py' tools sdk/coverage sdk/server $outside) tests=$(sources '*.py' tests)
-    inputs $typed $tests | "$cached" flake8 --max-line-length 140 --extend-ignore E203 $typed $tests &&
+    ruff check --quiet --no-cache $typed $tests &&
         inputs $typed sdk/python | MYPYPATH=sdk/python:sdk/server/python:sdk/server/decoders MYPY_CACHE_DIR=$work/mypy "$cached" mypy --strict $typed
 }
 

@@ -1,5 +1,6 @@
 """The build backend (PEP 517) of `pip install .`: compiles raftsim for this system, and returns a wheel like that of a release."""
 
+import os
 import platform
 import subprocess
 import sys
@@ -42,16 +43,19 @@ def compile_wheel(directory: Path, is_gcc: bool, clang: str) -> Path:
         if clang:
             install_fuzzer(Path(work, "fuzzer"), ["-Dquick=true", f"-Dprogram_build={program}"], prefix, clang)
         else:
-            print("The fuzzer is left out. To add it, install clang and libclang-rt-dev, and then install raftsim again.")
+            print("The fuzzer is left out. To add it, install clang-22 and libclang-rt-22-dev, and then install raftsim again.")
         return write_wheel(prefix, PLATFORM, directory)
 
 
 def build_wheel(wheel_directory: str, config_settings: object = None, metadata_directory: str | None = None) -> str:
     if sys.platform != "linux":
         sys.exit("raftsim runs only on Linux; see 'Docker and WSL' in docs/guide/1-install.md")
-    # Unlike ./dev, pip must not change the system, so the missing packages are only named.
-    if shell('missing=$(missing_rows build); [ -z "$missing" ] || report_missing').returncode != 0:
+    # Unlike ./dev, pip must not change the system, so the missing packages are only named. GCC may come from the cache of ./dev.
+    # pip's PYTHONPATH would hide the pip that installs it there.
+    found = shell('unset PYTHONPATH; may_download=true; if find_missing build; then report_missing; fi; echo "$PATH"')
+    if found.returncode != 0:
         sys.exit(2)
+    os.environ["PATH"] = found.stdout.strip()
     compiler = shell("${CC:-cc} --version").stdout
     clang = shell('probe_fuzzer clang && echo "$tool"').stdout.strip()
     return compile_wheel(Path(wheel_directory), "Free Software Foundation" in compiler, clang).name

@@ -23,7 +23,7 @@ def excess_needs(path: Path) -> list[str]:
     """Returns the libraries, search paths and symbol versions that the file must not need. Other files than ELF need nothing."""
     if not path.read_bytes().startswith(b"\x7fELF"):
         return []
-    text = subprocess.run(["llvm-readelf-19", "--dynamic", "--version-info", path], capture_output=True, text=True, check=True).stdout
+    text = subprocess.run(["llvm-readelf-22", "--dynamic", "--version-info", path], capture_output=True, text=True, check=True).stdout
     libraries = [name for name in re.findall(r"\((?:NEEDED|RPATH|RUNPATH)\).*\[(.*)\]", text) if name not in LIBRARIES]
     versions = [name for name in re.findall(r"Name: (\S+) +Flags: \S+ +Version:", text) if not is_allowed(name)]
     return libraries + versions

@@ -20,20 +20,21 @@ DEBIAN_ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
 
 def cross_file(architecture: str, sysroot: Path) -> str:
     triplet = f"{architecture}-linux-gnu"
-    clang = ["ccache", "clang-19"] if shutil.which("ccache") else ["clang-19"]
-    compiler = [*clang, f"--target={triplet}", f"--sysroot={sysroot}", f"-resource-dir={sysroot}/usr/lib/llvm-19/lib/clang/19"]
+    clang = ["ccache", "clang-22"] if shutil.which("ccache") else ["clang-22"]
+    compiler = [*clang, f"--target={triplet}", f"--sysroot={sysroot}", f"-resource-dir={sysroot}/usr/lib/llvm-22/lib/clang/22"]
     # The program prints its own man page and completions.
     emulator = "" if architecture == platform.machine() else f"exe_wrapper = ['qemu-{architecture}', '-L', '{sysroot}']"
     return f"""[binaries]
 c = {compiler}
-clang-19 = {clang}
-c_ld = 'lld-19'
-ar = 'llvm-ar-19'
-strip = 'llvm-strip-19'
-pkgconfig = 'pkg-config'
+clang-22 = {clang}
+c_ld = 'lld-22'
+ar = 'llvm-ar-22'
+strip = 'llvm-strip-22'
+pkg-config = 'pkg-config'
 {emulator}
 [properties]
 sys_root = '{sysroot}'
+libsupcxx = '{sysroot}/usr/lib/libsupc++-16.a'
 pkg_config_libdir = '{sysroot}/usr/lib/{triplet}/pkgconfig'
 [host_machine]
 system = 'linux'
@@ -47,7 +48,7 @@ def install_notices(sysroot: Path, prefix: Path) -> None:
     """The licences of the code that is linked statically. That of libstdc++ asks for no notice."""
     directory = prefix / "share/raftsim/licenses"
     directory.mkdir()
-    packages = {"json-c": "libjson-c-dev", "xxHash": "libxxhash-dev", "zlib": "zlib1g-dev", "LLVM": "libclang-rt-19-dev"}
+    packages = {"json-c": "libjson-c-dev", "xxHash": "libxxhash-dev", "zlib": "zlib1g-dev", "LLVM": "libclang-rt-22-dev"}
     for name, package in packages.items():
         shutil.copyfile(sysroot / "usr/share/doc" / package / "copyright", directory / name)
     shutil.copyfile("/usr/share/doc/wasi-libc/copyright", directory / "wasi-libc")

@@ -15,8 +15,8 @@ probe_deb() { dpkg-query --show --showformat '${Status}' "$1" | grep -q ' instal
 
 probe_header() { echo "#include <$1>" | ${CC:-cc} ${CPPFLAGS:-} ${CFLAGS:-} -E -x c - >/dev/null; }
 
-# Each version of LLVM's tools formats and warns differently, so the project uses one that Debian 12 and 13 both have.
-llvm=19
+# Each version of LLVM's tools formats and warns differently, so the project uses one. Debian 12 and 13 both have it.
+llvm=22
 
 # The following probes also set `tool` to the program that they found.
 probe_llvm() {
@@ -26,16 +26,16 @@ probe_llvm() {
     return 1
 }
 
-# links SOURCE OPTIONS CLANG... - succeeds if one of these compilers builds a program from the source text.
+# links SOURCE OPTIONS CLANG... - succeeds if one of these compilers is recent enough, and builds a program from the source text.
 links() {
     source=$1 options=$2
     shift 2
     for tool; do
-        echo "$source" | "$tool" $options -x c - -o /dev/null 2>/dev/null && return 0
+        printf '#if __clang_major__ >= %s\n%s\n#endif\n' $llvm "$source" | "$tool" $options -x c - -o /dev/null 2>/dev/null && return 0
     done
     return 1
 }
-probe_fuzzer() { links 'int LLVMFuzzerTestOneInput(void) { return 0; }' -fsanitize=fuzzer "$1-$llvm" "$1" /usr/bin/"$1"-[0-9]*; }
+probe_fuzzer() { links 'int LLVMFuzzerTestOneInput(void) { return 0; }' -fsanitize=fuzzer "$1-$llvm" "$1"; }
 probe_wasm() { links 'int main(void) { return 0; }' '--target=wasm32-wasi --sysroot=/usr' "$1-$llvm" "$1"; }
 probe_any_llvm() { "$1-$llvm" --version || "$1" --version; }
 
@@ -133,8 +133,14 @@ put_first() { export PATH="$toolchain/bin:$PATH" && missing=$(missing_rows "$@")
 # Java nodes with threads need exactly JDK 25. It stays off the PATH if the system's is later.
 find_missing() {
     missing=$(missing_rows "$@")
+    if pinned gcc 16.2.0 pip3 'GCC|G\+\+'; then put_first "$@"; fi
+    if pinned python 3.15.1 pip3 Python; then put_first "$@"; fi
+    if pinned meson 1.13.1 pip3 meson; then put_first "$@"; fi
+    if pinned pytest 9.2.0 pip3 pytest; then put_first "$@"; fi
+    if pinned ruff 0.17.9 pip3 ruff; then put_first "$@"; fi
+    if pinned mypy 2.5.0 pip3 mypy; then put_first "$@"; fi
     if pinned go 1.27.5 go 'go|gofmt'; then unset GOROOT && put_first "$@"; fi
-    if pinned rust 1.100.1 pip3 'cargo|rustc|rustfmt|clippy'; then put_first "$@"; fi
+    if pinned rust 1.100.1 curl 'cargo|rustc|rustfmt|clippy'; then put_first "$@"; fi
     if pinned jdk 25.0.2 pip3 javac; then export JAVA_HOME="$toolchain/lib/jvm" && toolchain=$JAVA_HOME && put_first "$@"; fi
     if pinned jdk 25.0.2 pip3 JDK-25; then export RAFTSIM_JDK="$toolchain/lib/jvm" && missing=$(missing_rows "$@"); fi
     if pinned maven 3.10.3 mvn Maven; then put_first "$@"; fi

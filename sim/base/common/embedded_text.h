@@ -1,4 +1,4 @@
-/* embedded_text.h - text files that embed.sh compiles into the program, so that a copy of the binary
+/* embedded_text.h - text files that the build embeds in the program, so that a copy of the binary
  * works without them. */
 #ifndef EMBEDDED_TEXT_H
 #define EMBEDDED_TEXT_H

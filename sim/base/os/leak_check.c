@@ -9,7 +9,6 @@
 /* NOLINTNEXTLINE */
 extern size_t __sanitizer_get_current_allocated_bytes(void) __attribute__((weak));
 
-#if HAS_MALLINFO2
 /* glibc counts the freed blocks in its thread cache as allocated. calloc() and realloc() add to that
  * cache without taking from it, which can look like a leak for dozens of runs. A full cache has a
  * constant size. It holds up to 16 blocks for each size up to 1032 bytes, in steps of 16. malloc() may return
@@ -27,16 +26,11 @@ static void fill_thread_cache(void) {
         for (size_t i = 0; i < count; i++) free(blocks[i]);
     }
 }
-#endif
 
 uint64_t leak_check_allocated_bytes(void) {
     if (__sanitizer_get_current_allocated_bytes != NULL)
         return __sanitizer_get_current_allocated_bytes();
-#if HAS_MALLINFO2
     fill_thread_cache();
     struct mallinfo2 info = mallinfo2();
     return info.uordblks + info.hblkhd;
-#else
-    return 0;
-#endif
 }

@@ -3,4 +3,3 @@ module_sources = files(
   'server_node.c', 'server_output.c', 'server_placeholders.c',
   'core_file.c', 'decoder_process.c', 'server_decoder.c', 'server_process.c', 'server_withheld.c',
   'stack_frame.c', 'thread_dump.c')
-module_generated = [executable_runtime_bytes]

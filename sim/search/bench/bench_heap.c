@@ -3,10 +3,6 @@
  * versions of raftsim can be compared. */
 #include "bench_heap.h"
 
-#ifdef COLD_CODE
-#error "without optimization, this baseline would make every step look cheap"
-#endif
-
 static int is_before(const struct heap_item *a, const struct heap_item *b) {
     if (a->due != b->due) return a->due < b->due;
     return a->sequence < b->sequence;

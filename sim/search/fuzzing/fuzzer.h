@@ -77,7 +77,8 @@ struct fuzzer {
 
 /* What a user must do if the targets are missing, or lack libFuzzer. */
 #define FUZZER_INSTALL_ADVICE                                                                      \
-    "install clang and libclang-rt-dev (Fedora: clang and compiler-rt); then, in a clone, run "    \
+    "install clang-22 and libclang-rt-22-dev (Fedora: clang and compiler-rt); then, in a clone, "  \
+    "run "                                                                                         \
     "'./dev fuzz' for build/raftsim, or 'pipx install --force .' for an installed raftsim"
 
 /* Returns true if the fuzz targets exist, in a build directory or installed. */

@@ -108,7 +108,7 @@ static void write_page(FILE *out, const struct campaign_page *page) {
     struct json_object *record = page->record, *verdict = json_member(record, "verdict");
     const bool has_failed = json_is_true(json_member(record, "has_failed"));
     struct recovery_times recovery = {0};
-    const char *rest = page_write_until(out, campaign_template, "@title@");
+    const char *rest = page_write_until(out, (const char *)campaign_template, "@title@");
     write_text(out, "", verdict, "");
     rest = page_write_until(out, rest, "@header@");
     write_text(out, has_failed ? "<h1 class=\"wrong\">" : "<h1>", verdict, "</h1>\n");
