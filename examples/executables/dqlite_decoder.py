@@ -1,8 +1,8 @@
 """Decodes the Raft messages of dqlite. Each connection carries them in one direction, after a request CONNECT."""
 from __future__ import annotations
 
+from collections.abc import AsyncIterator
 from struct import unpack_from
-from typing import AsyncIterator
 
 from raftsim_messages import Accepted, Append, Heartbeat, Message, Rejected, Snapshot, Stream, Vote, VoteReply
 

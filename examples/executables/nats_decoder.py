@@ -1,8 +1,8 @@
 """Decodes one of the Raft groups on NATS's routes: that of the stream. A whole append is one entry of its log."""
 from __future__ import annotations
 
+from collections.abc import AsyncIterator
 from struct import unpack_from
-from typing import AsyncIterator
 
 from raftsim_messages import Accepted, Append, Message, Snapshot, Stream, Vote, VoteReply
 

@@ -1,7 +1,7 @@
 """Decodes the JSON-RPC notifications between ovsdb-servers."""
 from __future__ import annotations
 
-from typing import AsyncIterator
+from collections.abc import AsyncIterator
 
 from raftsim_messages import Accepted, Append, Message, Rejected, Snapshot, Stream, Vote, VoteReply
 

@@ -3,7 +3,6 @@ import argparse
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from itertools import islice
-from typing import Optional
 
 from detection import Baseline, find_obstacle, measure, signature_of, try_seeds
 from program import Dialect, Mutant, Program, Record, Subject, expand, read_mutants
@@ -16,7 +15,7 @@ EXCUSED_FACTOR = 3
 RARE_SEEDS = 40
 
 
-def find_rule_off(baseline: Baseline, summary: Record) -> Optional[tuple[str, str]]:
+def find_rule_off(baseline: Baseline, summary: Record) -> tuple[str, str] | None:
     is_off = baseline.signature in summary["signatures_off"] or baseline.signature.split("/")[0] in summary["checks_off"]
     return ("off", baseline.signature) if is_off or baseline.signature in summary["exempted"] else None
 
@@ -50,7 +49,7 @@ def print_table(cells: dict[tuple[str, str], tuple[str, str]]) -> None:
             print(f"    {outcome} ({detail}): " + " ".join(mutant for mutant in own if own[mutant] == (outcome, detail)))
 
 
-def measure_sample(program: Program, mutants: list[Mutant], options: argparse.Namespace) -> list[tuple[Mutant, Optional[Baseline]]]:
+def measure_sample(program: Program, mutants: list[Mutant], options: argparse.Namespace) -> list[tuple[Mutant, Baseline | None]]:
     """Takes only mutants with a complete baseline. Their cells have small budgets, and the same outcomes as in the whole matrix."""
     measured = ((mutant, measure(program, Subject(mutant), options.baseline_seeds)) for mutant in shuffled(mutants, options))
     return list(islice(((mutant, baseline) for mutant, baseline in measured if baseline and baseline.is_complete()), options.sample))

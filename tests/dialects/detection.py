@@ -1,7 +1,6 @@
 """Measures how often campaigns find a mutant, and derives from that how long another campaign may search for it."""
 from collections import Counter
 from dataclasses import dataclass
-from typing import Optional
 
 from program import Dialect, Mutant, Program, Record, Subject
 
@@ -31,7 +30,7 @@ def signature_of(finding: Record) -> str:
     return str(finding.get("signature") or finding["kind"])
 
 
-def measure(program: Program, subject: Subject, limit: int) -> Optional[Baseline]:
+def measure(program: Program, subject: Subject, limit: int) -> Baseline | None:
     """Returns None if that many seeds find nothing."""
     findings: list[Record] = []
     seed = 0
@@ -45,14 +44,14 @@ def measure(program: Program, subject: Subject, limit: int) -> Optional[Baseline
     return Baseline(-(-seed // len(findings)), signature, [finding["seed"] for finding in findings])
 
 
-def try_seeds(program: Program, subject: Subject, seeds: list[int]) -> Optional[Record]:
+def try_seeds(program: Program, subject: Subject, seeds: list[int]) -> Record | None:
     for seed in seeds:
         if finding := program.search(subject, seed, seed)[0]:
             return finding
     return None
 
 
-def find_obstacle(mutant: Mutant, dialects: list[Dialect]) -> Optional[tuple[str, str]]:
+def find_obstacle(mutant: Mutant, dialects: list[Dialect]) -> tuple[str, str] | None:
     """Returns the reason why the mutant cannot misbehave in these dialects, and its detail."""
     for dialect in dialects:
         if mutant.id in dialect.repairs:

@@ -8,7 +8,6 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from functools import partial
 from itertools import islice
-from typing import Optional
 
 from detection import BASELINE_FINDINGS, find_obstacle, measure, try_seeds
 from program import LEVEL_MAX, Dialect, Mutant, Program, Subject, expand, read_mutants
@@ -57,7 +56,7 @@ def without_obstacles(subject: Subject, dialects: dict[str, Dialect]) -> Subject
     return replace(subject, names="+".join(names))
 
 
-def first_seed(program: Program, subject: Subject, likely: list[int]) -> Optional[int]:
+def first_seed(program: Program, subject: Subject, likely: list[int]) -> int | None:
     finding = try_seeds(program, subject, likely) or program.search(subject, 1, SHORT_SEEDS)[0]
     return finding["seed"] if finding else None
 
@@ -68,7 +67,7 @@ def find_plain_seeds(program: Program, mutant: Mutant) -> dict[int, int]:
     return {level: seed for level, seed in seeds.items() if seed is not None}
 
 
-def find_lowest(program: Program, subject: Subject, plain_seeds: dict[int, int], used: list[Dialect]) -> Optional[tuple[Subject, int]]:
+def find_lowest(program: Program, subject: Subject, plain_seeds: dict[int, int], used: list[Dialect]) -> tuple[Subject, int] | None:
     """Returns the subject at the lowest level that finds it, and a failing seed. At a level that the dialect does not allow, a user
     would run the node without it, so the plain mutant counts there."""
     level_min = max((dialect.level_min for dialect in used), default=0)

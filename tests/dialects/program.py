@@ -5,13 +5,13 @@ import sys
 import tempfile
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, Optional
+from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
 LEVEL_MAX = 3
 FINDING_CODES = (1, 3)  # A violation, or a stall.
 
-Record = dict[str, Any]
+type Record = dict[str, Any]
 
 
 @dataclass
@@ -51,15 +51,15 @@ class Program:
         # A search names all checks, because it needs no harm of an early warning.
         self.checks = ",".join(line.split()[0] for line in self.run("list", "checks").stdout.splitlines())
 
-    def run(self, *arguments: str) -> "subprocess.CompletedProcess[str]":
+    def run(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         with tempfile.TemporaryDirectory() as directory:
             return subprocess.run([self.path, *arguments], cwd=directory, stdin=subprocess.DEVNULL, capture_output=True, text=True)
 
-    def simulate(self, *arguments: str) -> "subprocess.CompletedProcess[str]":
+    def simulate(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         """Uses one worker, because the matrix already runs its commands in parallel."""
         return self.run(*arguments, "-j", "1", "--format", "json")
 
-    def search(self, subject: Subject, first: int, last: int) -> tuple[Optional[Record], Record]:
+    def search(self, subject: Subject, first: int, last: int) -> tuple[Record | None, Record]:
         """Returns the first finding, and the summary with the notes about exemptions."""
         result = self.simulate("run", *subject.arguments(), "--seeds", f"{first}..{last}", "--check", self.checks, "--no-shrink")
         records = [json.loads(line) for line in result.stdout.splitlines()]

@@ -4,11 +4,8 @@ import hashlib
 import random
 import shutil
 import subprocess
-from typing import TypeVar
 
 from program import ROOT, Program
-
-T = TypeVar("T")
 
 
 def seed_of_commit(program: Program) -> int:
@@ -21,6 +18,6 @@ def seed_of_commit(program: Program) -> int:
     return int(name[:7], 16)
 
 
-def shuffled(items: list[T], options: argparse.Namespace) -> list[T]:
+def shuffled[T](items: list[T], options: argparse.Namespace) -> list[T]:
     """Without --sample, the order stays. A slice up to `options.sample` is therefore the sample, or else all items."""
     return random.Random(options.seed).sample(items, len(items)) if options.sample else items

@@ -14,8 +14,8 @@ from typing import Any
 
 from . import nodes
 
-Record = dict[str, Any]
-Condition = str | Callable[[Record], object]
+type Record = dict[str, Any]
+type Condition = str | Callable[[Record], object]
 
 # A search of ten times the mean number of seeds misses with a probability of exp(-10), or once in 22,000 random streams.
 BUDGET_FACTOR = 10

@@ -26,7 +26,7 @@ class Term:
     word: str
     start: int
     end: int
-    inner: list["Term"] = field(default_factory=list)
+    inner: list[Term] = field(default_factory=list)
 
 
 @dataclass(frozen=True)

@@ -30,7 +30,7 @@ class Values(SyncObjConsumer):
 
 
 class Link(Transport):
-    def __init__(self, cluster: "Cluster", name: str) -> None:
+    def __init__(self, cluster: Cluster, name: str) -> None:
         super().__init__(None, None, None)
         self.cluster, self.name = cluster, name
 

@@ -15,7 +15,8 @@ otherwise after ten election timeouts. One of Node.tolerated_errors is only a li
 import asyncio
 from abc import ABC, abstractmethod
 from collections import deque
-from typing import IO, Any, Callable, ClassVar, Coroutine
+from collections.abc import Callable, Coroutine
+from typing import IO, Any, ClassVar
 
 from . import interception, node, server
 from .calls import Calls, Promised
@@ -27,7 +28,7 @@ from .values import Config, Declaration, Entry, Members, Outcome, Status
 __all__ = ["Node", "Promised", "Reply", "call", "send", "serve", "sync"]
 
 # The reply to a request: an outcome, or an outcome and its value as in Host.reply(). With None, the node replies by itself, or never.
-Reply = Outcome | tuple[Outcome, int | None] | None
+type Reply = Outcome | tuple[Outcome, int | None] | None
 
 
 class Node(ABC):
@@ -137,7 +138,7 @@ def serve(node_class: type[Node]) -> None:
     server.run(type("Process", (_Process,), {"declaration": declaration, "node_class": node_class}))
 
 
-def _current() -> "_Process":
+def _current() -> _Process:
     return _Process.by_host[current()]
 
 
@@ -145,7 +146,7 @@ class _Process(node.Node):
     """Turns the events of one incarnation into tasks."""
 
     node_class: ClassVar[type[Node]]
-    by_host: ClassVar[dict[Host, "_Process"]] = {}
+    by_host: ClassVar[dict[Host, _Process]] = {}
 
     def __init__(self, host: Host, config: Config) -> None:
         super().__init__(host, config)

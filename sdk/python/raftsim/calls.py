@@ -4,7 +4,8 @@ import enum
 import io
 import pickle
 from collections import defaultdict
-from typing import Any, Awaitable, Callable, Mapping, NamedTuple, Sized
+from collections.abc import Awaitable, Callable, Mapping, Sized
+from typing import Any, NamedTuple
 
 from .host import Host
 from .values import Promise
@@ -19,7 +20,7 @@ class Promised(NamedTuple):
     promise: Promise
 
 
-Handler = Callable[[int, str, Any], Awaitable[Any]]  # It takes the sender, the kind and the body.
+type Handler = Callable[[int, str, Any], Awaitable[Any]]  # It takes the sender, the kind and the body.
 
 
 class Calls:
@@ -38,7 +39,7 @@ class Calls:
         reply = self._pending[key] = self._loop.create_future()
 
         def expire() -> None:
-            self._fail(key, asyncio.TimeoutError(f"n{to} has not answered the call {kind}"))
+            self._fail(key, TimeoutError(f"n{to} has not answered the call {kind}"))
 
         timer = None if timeout is None else self._loop.call_later(timeout, expire)
         try:

@@ -21,8 +21,9 @@ import sys
 import traceback
 import weakref
 from collections import Counter, deque
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Callable, Iterator, NoReturn
+from typing import TYPE_CHECKING, Any, NoReturn
 
 from .host import Host
 from .server import Panic
@@ -47,7 +48,7 @@ else:
 class _Numbered:
     """Hashes by a serial number instead of an address, so that sets, such as those of asyncio.wait(), have the same order in each run."""
 
-    def __init__(self, *arguments: Any, loop: "EventLoop", **options: Any) -> None:
+    def __init__(self, *arguments: Any, loop: EventLoop, **options: Any) -> None:
         self.raftsim_number = next(loop.numbers)
         super().__init__(*arguments, **options, **{"loop": loop})
 
@@ -66,7 +67,7 @@ class _Task(_Numbered, _BaseTask):
 @dataclass(eq=False)
 class _Job:
     function: Callable[[], Any]
-    future: "asyncio.Future[Any]"
+    future: asyncio.Future[Any]
     queue: object  # The executor if it has one worker, and therefore keeps the order of its jobs; otherwise None.
     is_stalled: bool = False
 
@@ -88,7 +89,7 @@ class EventLoop(asyncio.BaseEventLoop):
         self._job_count = 0  # In this event.
         self._shuffler: random.Random | None = None
         self._tasks: dict[Any, None] = {}  # Those that have not ended, in the order of their creation.
-        self._generators: "weakref.WeakKeyDictionary[Any, None]" = weakref.WeakKeyDictionary()
+        self._generators: weakref.WeakKeyDictionary[Any, None] = weakref.WeakKeyDictionary()
         self._failed: list[Any] = []  # The tasks, and the futures of jobs, that have ended with an exception in this event.
         self._collected: dict[int, BaseException] = {}  # The exceptions of freed tasks, by their number.
         self._failure: BaseException | None = None
@@ -268,7 +269,7 @@ class EventLoop(asyncio.BaseEventLoop):
 
     # ---- executors ----
 
-    def run_in_executor(self, executor: Any, func: Callable[..., Any], *args: Any) -> "asyncio.Future[Any]":
+    def run_in_executor[*Ts, T](self, executor: Any, func: Callable[[*Ts], T], *args: *Ts) -> asyncio.Future[T]:
         """Runs the function without a thread, in a later iteration. Each job is a preemption point."""
         executor = executor or getattr(self, "_default_executor")
         job = _Job(lambda: func(*args), self.create_future(), executor if getattr(executor, "_max_workers", 0) == 1 else None)
@@ -320,7 +321,7 @@ class EventLoop(asyncio.BaseEventLoop):
             self._now_us = self._host.now_us()
         return self._now_us / 1e6
 
-    def call_soon(self, callback: Callable[..., object], *args: Any, context: contextvars.Context | None = None) -> asyncio.Handle:
+    def call_soon[*Ts](self, callback: Callable[[*Ts], object], *args: *Ts, context: contextvars.Context | None = None) -> asyncio.Handle:
         handle = asyncio.Handle(callback, args, self, context)
         if self._is_in_event:
             self._callbacks.append(handle)
@@ -328,8 +329,8 @@ class EventLoop(asyncio.BaseEventLoop):
 
     call_soon_threadsafe = call_soon
 
-    def call_at(self, when: float, callback: Callable[..., object], *args: Any,
-                context: contextvars.Context | None = None) -> asyncio.TimerHandle:
+    def call_at[*Ts](self, when: float, callback: Callable[[*Ts], object], *args: *Ts,
+                     context: contextvars.Context | None = None) -> asyncio.TimerHandle:
         handle = asyncio.TimerHandle(when, callback, args, self, context)
         if self._is_in_event and when < _NEVER:
             self._add_timer(handle)
@@ -338,10 +339,10 @@ class EventLoop(asyncio.BaseEventLoop):
     def _add_timer(self, handle: asyncio.TimerHandle) -> None:
         heapq.heappush(self._timers, (handle.when(), next(self.numbers), handle, handle.when() <= self._now_us / 1e6))
 
-    def create_future(self) -> "asyncio.Future[Any]":
+    def create_future(self) -> asyncio.Future[Any]:
         return _Future(loop=self)
 
-    def create_task(self, coro: Any, *, name: object = None, **options: Any) -> "asyncio.Task[Any]":
+    def create_task(self, coro: Any, *, name: object = None, **options: Any) -> asyncio.Task[Any]:
         """A task factory of the node is not called."""
         task = _Task(coro, loop=self, name=name or f"Task-{next(self.numbers)}", **options)  # asyncio would count those of all nodes.
         self._tasks[task] = None
@@ -358,7 +359,7 @@ class EventLoop(asyncio.BaseEventLoop):
     def stop(self) -> None:
         self._host.exit()
 
-    def add_signal_handler(self, sig: Any, callback: Any, *args: Any) -> None:
+    def add_signal_handler[*Ts](self, sig: int, callback: Callable[[*Ts], object], *args: *Ts) -> None:
         """No signal ever arrives."""
 
     def remove_signal_handler(self, sig: Any) -> bool:

@@ -87,7 +87,7 @@ class _RawFile(io.RawIOBase):
         super().close()
 
 
-def open(file: "str | os.PathLike[str]", mode: str = "r", buffering: int = -1, encoding: str | None = None, errors: str | None = None,
+def open(file: str | os.PathLike[str], mode: str = "r", buffering: int = -1, encoding: str | None = None, errors: str | None = None,
          newline: str | None = None) -> IO[Any]:
     """Like the built-in open(), on the disk of the current node. As with a real file, a crash loses what is still in the buffer."""
     kinds = [letter for letter in mode if letter in _FLAGS]

@@ -12,7 +12,8 @@ import random
 import sys
 import threading
 import time
-from typing import Any, Callable, Iterable, NoReturn
+from collections.abc import Callable, Iterable
+from typing import Any, NoReturn
 
 from .event_loop import EventLoop
 from .host import Host
@@ -144,7 +145,7 @@ def _redirect_datetime() -> None:
         return cls.fromtimestamp(time.time(), tz)
 
     def utcnow(cls: Any) -> Any:
-        return now(cls, datetime.timezone.utc).replace(tzinfo=None)
+        return now(cls, datetime.UTC).replace(tzinfo=None)
 
     methods = gc.get_referents(vars(datetime.datetime))[0]
     methods["now"], methods["utcnow"] = classmethod(now), classmethod(utcnow)

@@ -1,6 +1,6 @@
 """An append-only file of records. Each has a 32-bit length, a CRC-32 of that length and the payload, and the payload."""
 import struct
-from typing import Callable, Iterable
+from collections.abc import Callable, Iterable
 from zlib import crc32
 
 from .host import Host
@@ -44,7 +44,7 @@ class RecordLog:
         self._sync_error: OSError | None = None
 
     @staticmethod
-    def open(host: Host, path: str) -> tuple["RecordLog", list[bytes]]:
+    def open(host: Host, path: str) -> tuple[RecordLog, list[bytes]]:
         """Opens or creates the log, and returns it with all its records. It cuts off a torn tail, and makes the rest durable.
 
         After a failed sync, the records must be written again. They go to a new file, because a power loss during a write in place

@@ -10,7 +10,7 @@ __tracebackhide__ = True
 __unittest = True
 
 
-def check(node: "str | os.PathLike[str]", seeds: str = "1..20", *options: str) -> None:
+def check(node: str | os.PathLike[str], seeds: str = "1..20", *options: str) -> None:
     """Replays the scenarios of a node and runs a range of seeds. If either fails, prints its output and raises AssertionError.
 
     `node` is the executable. Its directory may hold `scenarios/` and `known.txt`. The variable RAFTSIM names the program, and
@@ -29,7 +29,7 @@ def check(node: "str | os.PathLike[str]", seeds: str = "1..20", *options: str) -
         raise AssertionError("; ".join(failures))
 
 
-def check_node(node: "str | os.PathLike[str]") -> None:
+def check_node(node: str | os.PathLike[str]) -> None:
     """Runs the conformance tests of `raftsim check-node`, with the same files and variables as `check`, and fails like it."""
     project = Path(node).parent
     known = ["--known", "known.txt"] if (project / "known.txt").exists() else []

@@ -1,17 +1,18 @@
 """The values that a node and its host exchange. include/raftsim/host.h defines their meaning."""
-from typing import Collection, Literal, Mapping, NamedTuple, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from typing import Literal, NamedTuple
 
-Role = Literal["follower", "pre_candidate", "candidate", "leader"]
-Verdict = Literal["executed", "duplicate", "expired"]
-Outcome = Literal["ok", "refused", "unknown", "by_lease", "no_session"]
-Capability = Literal["snapshots", "membership", "reads", "transfers", "sessions", "pre_vote", "check_quorum", "repeated_reads",
-                     "prompt_replication", "strict_names", "garbage", "file_errors", "file_corruption", "next_indexes", "timer_resets",
-                     "recovery", "hung_disks", "ends_commands", "ends_reads", "ends_transfers", "ends_changes", "wipes", "disconnects",
-                     "shutdowns", "lasting_errors", "slow_reads", "read_indexes", "at_most_once"]
-Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss", "no_crashes",
-                      "equal_pre_vote", "always_pre_vote", "no_creation_crash", "setup_phase"]
-Variation = Literal["members_on_apply", "forwards", "relays", "tasks", "unknown_commit"]
-OpenFlag = Literal["create", "exclusive", "truncate", "append"]
+type Role = Literal["follower", "pre_candidate", "candidate", "leader"]
+type Verdict = Literal["executed", "duplicate", "expired"]
+type Outcome = Literal["ok", "refused", "unknown", "by_lease", "no_session"]
+type Capability = Literal["snapshots", "membership", "reads", "transfers", "sessions", "pre_vote", "check_quorum", "repeated_reads",
+                          "prompt_replication", "strict_names", "garbage", "file_errors", "file_corruption", "next_indexes", "timer_resets",
+                          "recovery", "hung_disks", "ends_commands", "ends_reads", "ends_transfers", "ends_changes", "wipes", "disconnects",
+                          "shutdowns", "lasting_errors", "slow_reads", "read_indexes", "at_most_once"]
+type Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss", "no_crashes",
+                           "equal_pre_vote", "always_pre_vote", "no_creation_crash", "setup_phase"]
+type Variation = Literal["members_on_apply", "forwards", "relays", "tasks", "unknown_commit"]
+type OpenFlag = Literal["create", "exclusive", "truncate", "append"]
 
 _from_bytes = int.from_bytes  # Looking it up takes as long as calling it.
 
@@ -122,7 +123,7 @@ class Command(NamedTuple):
     serial: int
 
     @staticmethod
-    def of(command: bytes) -> "Command":
+    def of(command: bytes) -> Command:
         return Command(*(int.from_bytes(command[at:at + 8], "little") for at in (0, 8, 16)))
 
     @staticmethod

@@ -13,10 +13,11 @@ import tempfile
 import threading
 import time
 import uuid
+from collections.abc import AsyncGenerator, Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
-from datetime import datetime, timezone
+from datetime import datetime, UTC
 from time import monotonic
-from typing import Any, AsyncGenerator, Awaitable, Callable
+from typing import Any
 
 import raftsim
 from raftsim import Declaration, Promise, RecordLog, Status, aio
@@ -75,7 +76,7 @@ class Exercises(aio.Node):
         while (left := 0.1 - (time.monotonic() - began)) > 0:
             await asyncio.sleep(left)
         assert self.loop.time() == time.perf_counter() == self.host.now() and time.monotonic_ns() == self.host.now_us() * 1000
-        now = datetime.now(timezone.utc)
+        now = datetime.now(UTC)
         assert self.clock() == self.host.wall() and abs(now.timestamp() - time.time_ns() / 1e9) < 1e-5
         assert pickle.loads(pickle.dumps(now)) == now
         assert time.clock_gettime(time.CLOCK_BOOTTIME) == self.host.now() and time.clock_gettime_ns(time.CLOCK_REALTIME) == time.time_ns()
@@ -98,7 +99,7 @@ class Exercises(aio.Node):
                 await asyncio.sleep(0.01 - number / 1000)
                 await queue.put(number)
 
-        async def consume() -> AsyncGenerator[int, None]:
+        async def consume() -> AsyncGenerator[int]:
             try:
                 while True:
                     yield await queue.get()

@@ -66,7 +66,7 @@ class Raft(aio.Node):
                 return
             try:
                 their_term, is_granted = await reply
-            except (asyncio.TimeoutError, ConnectionError):
+            except (TimeoutError, ConnectionError):
                 continue
             self.see(their_term)
             votes += is_granted
@@ -103,7 +103,7 @@ class Raft(aio.Node):
             asyncio.create_task(exchange(previous))  # Nothing retrieves its timeout.
             try:
                 await asyncio.wait_for(wakeup.wait(), heartbeat)
-            except asyncio.TimeoutError:
+            except TimeoutError:
                 pass
 
     def acknowledge(self, peer: int, index: int) -> None:

@@ -4,7 +4,7 @@ import errno
 import os
 import pickle
 import sys
-from typing import Callable
+from collections.abc import Callable
 
 import raftsim
 from raftsim import Command, Config, Entry, Host, Members, Promise, RecordLog, Status

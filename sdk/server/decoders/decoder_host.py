@@ -10,8 +10,9 @@ import signal
 import struct
 import sys
 import zlib
+from collections.abc import Callable
 from types import AsyncGeneratorType, FrameType
-from typing import Any, Callable, NoReturn
+from typing import Any, NoReturn
 
 from raftsim_messages import Accepted, Append, Heartbeat, Rejected, Snapshot, Stream, Vote, VoteReply
 

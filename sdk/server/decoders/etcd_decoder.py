@@ -4,17 +4,18 @@ from __future__ import annotations
 import re
 import sys
 from collections import defaultdict, deque
-from typing import Any, AsyncIterator
+from collections.abc import AsyncIterator
+from typing import Any
 
-import google.protobuf  # type: ignore[import]
+import google.protobuf  # type: ignore
 
 from raftsim_messages import Accepted, Append, Heartbeat, Message, Rejected, Snapshot, Stream, Vote, VoteReply
 
 try:
-    from google.protobuf.unknown_fields import UnknownFieldSet  # type: ignore[import]
+    from google.protobuf.unknown_fields import UnknownFieldSet  # type: ignore
 except ModuleNotFoundError:
     raise ImportError(f"it needs protobuf 4.21 or later, and {sys.executable} has {google.protobuf.__version__}") from None
-from google.protobuf.empty_pb2 import Empty  # type: ignore[import]
+from google.protobuf.empty_pb2 import Empty  # type: ignore
 
 # The fields of raftpb.Message, and its types.
 TYPE, TERM, LOG_TERM, INDEX, ENTRIES, COMMIT, SNAPSHOT, REJECT, REJECT_HINT = 1, 4, 5, 6, 7, 8, 9, 10, 11

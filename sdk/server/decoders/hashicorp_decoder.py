@@ -2,9 +2,10 @@
 from __future__ import annotations
 
 from collections import deque
-from typing import Any, AsyncIterator
+from collections.abc import AsyncIterator
+from typing import Any
 
-import msgpack  # type: ignore[import]
+import msgpack  # type: ignore
 
 from raftsim_messages import Accepted, Append, Heartbeat, Message, Rejected, Snapshot, Stream, Vote, VoteReply
 

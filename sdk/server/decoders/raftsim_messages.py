@@ -12,7 +12,8 @@ from __future__ import annotations
 
 import json
 import types
-from typing import Any, Generator, NamedTuple, Sequence, Union
+from collections.abc import Generator, Sequence
+from typing import Any, NamedTuple
 
 
 class Vote(NamedTuple):
@@ -65,7 +66,7 @@ class Rejected(NamedTuple):
     match_at_most: int | None = None
 
 
-Message = Union[Vote, VoteReply, Append, Heartbeat, Snapshot, Accepted, Rejected]
+Message = Vote | VoteReply | Append | Heartbeat | Snapshot | Accepted | Rejected
 
 _json = json.JSONDecoder()
 

@@ -12,8 +12,9 @@ import sys
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
     from types import FrameType
-    from typing import Any, Callable, Mapping
+    from typing import Any
 
 _own_packages = {"__main__"}  # Their assertions are the user's, wherever they are installed.
 _requests: dict[int, str] = {}  # The number of the request that each thread serves.
@@ -68,9 +69,9 @@ def serve(put: Callable[[str, str], object], get: Callable[[str], str | bytes | 
         if count == 0 and not __debug__:
             _print("0", "unknown AssertionError: Python's option -O has removed all assert statements")
         number, operation, *arguments = line.split()
-        if functions.get(operation) is None:
+        if (function := functions.get(operation)) is None:
             sys.exit(f"the description lists the operation {operation}, but serve() has no function for it")
-        _thread.start_new_thread(_answer, (number, operation, functions[operation], arguments))
+        _thread.start_new_thread(_answer, (number, operation, function, arguments))
 
 
 def _answer(number: str, operation: str, function: Callable[..., object], arguments: list[str]) -> None:

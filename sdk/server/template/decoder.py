@@ -1,7 +1,7 @@
 """Turns each datagram of server.py into a Raft message. raftsim supplies the module raftsim_messages."""
 from __future__ import annotations
 
-from typing import AsyncIterator
+from collections.abc import AsyncIterator
 
 from raftsim_messages import Accepted, Append, Message, Stream, Vote, VoteReply
 

@@ -1,12 +1,12 @@
 """A campaign of an executable warns if its idle cluster keeps growing."""
 
 import re
-from typing import Callable
+from collections.abc import Callable
 
 import pytest
 from support.simulator import Simulator
 
-Template = Callable[[str, str, str], None]
+type Template = Callable[[str, str, str], None]
 CAMPAIGN = "run --node sample/sample.server --nodes 3 --steps 20 --profile calm -j 1"
 HEARTBEAT = "        self.deadline = time.monotonic() + HEARTBEAT_S\n"
 

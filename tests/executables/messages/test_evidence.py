@@ -1,12 +1,12 @@
 """The evidence of a server's finding names the node, the message or the fault that leads to its bug."""
 
 import re
-from typing import Callable
+from collections.abc import Callable
 
 import pytest
 from support.simulator import Simulator
 
-Template = Callable[[str, str, str], None]
+type Template = Callable[[str, str, str], None]
 
 
 def replay(sim: Simulator, statements: str, status: int) -> str:

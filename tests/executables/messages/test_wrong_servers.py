@@ -127,13 +127,13 @@ def test_a_candidate_must_sync_its_own_vote(sim, template):
 
 
 def test_a_node_that_could_not_read_its_log_may_ask_for_it_again(sim, template):
-    drops_log = """            try:
+    drops_log = f"""            try:
                 length = len(open("state").read())
             except OSError:
                 length = 1
             with open("state") as file:
-                %s
-            del self.log[length:]""" % READ_STATE
+                {READ_STATE}
+            del self.log[length:]"""
     (sim.work / "unread.scn").write_text("cluster 3\nset file-errors on\nelect n1\nput n1 k1 v1\nrun 100ms\ncrash n3\ndisk n3 fail read\n"
                                          "restart n3\nrun 300ms\ncrash n3\nrestart n3\nrun 300ms\n")
     edit = (f'            with open("state") as file:\n                {READ_STATE}', drops_log)

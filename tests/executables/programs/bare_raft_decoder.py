@@ -2,7 +2,7 @@
 from __future__ import annotations
 
 import struct
-from typing import AsyncIterator
+from collections.abc import AsyncIterator
 
 from raftsim_messages import Accepted, Append, Message, Rejected, Stream, Vote, VoteReply
 

@@ -5,7 +5,7 @@ import pytest
 from support import ROOT
 from support.simulator import Simulator
 
-Edit = tuple[str, str]
+type Edit = tuple[str, str]
 
 
 @pytest.fixture
