@@ -3,8 +3,8 @@
 Each node has an event loop of its own. An event starts a task, and ends when all tasks wait. Time passes only between events. A crash
 drops the tasks, and their `finally` clauses have no effect.
 
-Importing this module makes `time`, `datetime.now()`, `random`, `os.urandom()` and `uuid.uuid4()` follow the running node. Import it
-before a library that stores these functions, for example as default arguments. The event loop's sockets, subprocesses, threads, waits
+Importing this module makes `time`, `datetime`, `random`, `os.urandom()` and `uuid` follow the running node. Import it before a library
+that stores their functions, for example as default arguments. The event loop's sockets, subprocesses, subinterpreters, threads, waits
 for threads and time.sleep() are findings. As in any node, a call that changes a real file or uses a real socket fails.
 run_in_executor() and to_thread() run their function in one piece, but raftsim delays such jobs, and reorders them unless their executor
 has one worker.

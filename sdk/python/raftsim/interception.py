@@ -2,6 +2,7 @@
 
 Outside the events of a node, everything works as usual.
 """
+import _interpreters
 import _thread
 import asyncio
 import ctypes
@@ -12,6 +13,8 @@ import random
 import sys
 import threading
 import time
+import uuid
+import weakref
 from collections.abc import Callable, Iterable
 from typing import Any, NoReturn
 
@@ -20,6 +23,11 @@ from .host import Host
 
 # The audit events of CPython that start a process.
 _PROCESSES = {"subprocess.Popen", "os.fork", "os.forkpty", "os.system", "os.posix_spawn", "os.exec"}
+
+# The variables of the module uuid in a new process. Without the system's generator, uuid1() reads the clock in Python.
+_UUID_STATE = {"_last_timestamp": None, "_last_timestamp_v6": None, "_last_timestamp_v7": None, "_last_counter_v7": 0,
+               "_generate_time_safe": None}
+_LOCAL_HARDWARE_ADDRESS = 0x02_00_00_00_00_00
 
 
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:
@@ -97,6 +105,12 @@ def _start_thread(host: Host, *arguments: Any, **options: Any) -> NoReturn:
     raise RuntimeError("a node cannot start a thread")
 
 
+def _create_interpreter(host: Host, *arguments: Any, **options: Any) -> NoReturn:
+    """Another interpreter would import its own modules, with the real clocks and threads."""
+    _refuse("subinterpreter", "call the function directly, or with loop.run_in_executor()")
+    raise RuntimeError("a node cannot create an interpreter")
+
+
 def _new_event_loop(host: Host) -> asyncio.AbstractEventLoop:
     """Nothing could run a second loop, because that needs a thread."""
     return asyncio.get_running_loop()
@@ -104,6 +118,28 @@ def _new_event_loop(host: Host) -> asyncio.AbstractEventLoop:
 
 def _draw(name: str) -> Callable[..., Any]:
     return lambda host, *arguments, **options: getattr(host.random, name)(*arguments, **options)
+
+
+def _uuid_pairs() -> list[tuple[Callable[..., Any], Callable[..., Any]]]:
+    """The module keeps UUIDs in order by remembering the last one. Each start of a node gets its own copy of that state."""
+    variables, states = vars(uuid), weakref.WeakKeyDictionary[Host, dict[str, Any]]()
+
+    def exchange(state: dict[str, Any]) -> dict[str, Any]:
+        previous = {name: variables.get(name) for name in state}
+        variables.update(state)
+        return previous
+
+    def with_own_state(real: Callable[..., uuid.UUID]) -> Callable[..., uuid.UUID]:
+        def generate(host: Host, *arguments: Any, **options: Any) -> uuid.UUID:
+            outer = exchange(states.get(host, _UUID_STATE))
+            try:
+                return real(*arguments, **options)
+            finally:
+                states[host] = exchange(outer)
+        return generate
+
+    return [(uuid.getnode, lambda host: _LOCAL_HARDWARE_ADDRESS + host.config.id),
+            *((real, with_own_state(real)) for real in (uuid.uuid1, uuid.uuid6, uuid.uuid7))]
 
 
 def _in_order(real: Callable[..., Any]) -> Callable[..., Any]:
@@ -140,26 +176,31 @@ def _track_locks() -> None:
 
 
 def _redirect_datetime() -> None:
-    """The class is written in C and immutable. A subclass in its place would break pickle, so its own dictionary is changed."""
+    """The classes are written in C and immutable. Subclasses in their place would break pickle, so their own dictionaries are changed."""
     def now(cls: Any, tz: datetime.tzinfo | None = None) -> Any:
         return cls.fromtimestamp(time.time(), tz)
 
     def utcnow(cls: Any) -> Any:
         return now(cls, datetime.UTC).replace(tzinfo=None)
 
-    methods = gc.get_referents(vars(datetime.datetime))[0]
-    methods["now"], methods["utcnow"] = classmethod(now), classmethod(utcnow)
-    ctypes.pythonapi.PyType_Modified(ctypes.py_object(datetime.datetime))
+    def today(cls: Any) -> Any:
+        return cls.fromtimestamp(time.time())
+
+    for owner, method in (datetime.datetime, now), (datetime.datetime, utcnow), (datetime.date, today):
+        gc.get_referents(vars(owner))[0][method.__name__] = classmethod(method)
+        ctypes.pythonapi.PyType_Modified(ctypes.py_object(owner))
 
 
 def install() -> None:
     """Call it once."""
     pairs: list[tuple[Callable[..., Any], Callable[..., Any]]] = [
         (time.time, Host.wall), (time.time_ns, lambda host: round(host.wall() * 1e6) * 1000), (time.sleep, _sleep),
-        (os.urandom, Host.urandom), (asyncio.new_event_loop, _new_event_loop), (asyncio.as_completed, _in_order(asyncio.as_completed))]
+        (os.urandom, Host.urandom), (os.getrandom, lambda host, size, flags=0: host.urandom(size)),
+        (_interpreters.create, _create_interpreter),
+        (asyncio.new_event_loop, _new_event_loop), (asyncio.as_completed, _in_order(asyncio.as_completed))]
     pairs += [(clock, Host.now) for clock in (time.monotonic, time.perf_counter)]
     pairs += [(clock, lambda host: host.now_us() * 1000) for clock in (time.monotonic_ns, time.perf_counter_ns)]
-    pairs += _clock_pairs()
+    pairs += _clock_pairs() + _uuid_pairs()
     pairs += [(function, _draw(name)) for name, function in vars(random).items()
               if isinstance(getattr(function, "__self__", None), random.Random)]
     pairs += [(function, _start_thread) for name, function in vars(_thread).items() if name.startswith("start_")]

@@ -19,6 +19,7 @@ awaits draws 0 'done' 'run 100ms'
 mv out first
 awaits draws 0 'drawn from n1' 'run 100ms'
 equal "$(grep 'drawn (' out)" "$(grep 'drawn (' first)" "the draws of two processes"
+awaits uuids 0 'done' 'mode manual' 'crash n1' 'restart n1'
 
 # Only an executor with several workers may reorder its jobs.
 awaits jobs 0 '8 workers: in order' 'run 300ms'
@@ -38,7 +39,7 @@ prints 'has ended with TimeoutError: n2 has not answered the call hang'
 awaits spin 1 '(livelock): the event loop is still busy' 'run 10ms'
 prints 'spin ('
 echo intact >victim
-for way in thread subprocess time.sleep thread-wait add_reader; do
+for way in thread subprocess time.sleep thread-wait subinterpreter add_reader; do
     awaits "escape $way" 1 "$way is not simulated" 'run 10ms'
 done
 prints 'in escape'

@@ -14,8 +14,9 @@ import threading
 import time
 import uuid
 from collections.abc import AsyncGenerator, Awaitable, Callable
+from concurrent import interpreters
 from concurrent.futures import ThreadPoolExecutor
-from datetime import datetime, UTC
+from datetime import UTC, date, datetime
 from time import monotonic
 from typing import Any
 
@@ -79,6 +80,7 @@ class Exercises(aio.Node):
         now = datetime.now(UTC)
         assert self.clock() == self.host.wall() and abs(now.timestamp() - time.time_ns() / 1e9) < 1e-5
         assert pickle.loads(pickle.dumps(now)) == now
+        assert date.today() == datetime.today().date() == date.fromtimestamp(time.time())
         assert time.clock_gettime(time.CLOCK_BOOTTIME) == self.host.now() and time.clock_gettime_ns(time.CLOCK_REALTIME) == time.time_ns()
         assert time.gmtime() == time.gmtime(time.time()) and time.strftime("%c") == time.strftime("%c", time.localtime(time.time()))
         assert time.asctime() == time.ctime() == time.ctime(time.time())
@@ -124,11 +126,20 @@ class Exercises(aio.Node):
         await asyncio.sleep(0.001)
         done, _ = await asyncio.wait([asyncio.create_task(pick(number)) for number in range(20)])
         drawn = ([task.result() for task in done], [await task for task in asyncio.as_completed(map(pick, range(20)))],
-                 random.Random().random(), uuid.uuid4(), os.urandom(4), [task.get_name() for task in done], datetime.now())
+                 random.Random().random(), uuid.uuid4(), os.urandom(4), [task.get_name() for task in done], datetime.now(),
+                 os.getrandom(4), uuid.uuid1(), uuid.uuid6(), uuid.uuid7(), uuid.uuid8())
         print("drawn", drawn)
         aio.send(2, "drawn", drawn)
         random.seed(7)
         assert random.random() == random.Random(7).random()
+
+    async def uuids(self) -> None:
+        """The first UUID of each kind has the node's time, although an earlier start and the process itself have made others."""
+        gregorian = round(self.host.wall() * 1e6) * 10 + 0x01B21DD213814000  # RFC 9562 counts steps of 100 ns since 1582.
+        assert uuid.uuid1().time == uuid.uuid6().time == gregorian and uuid.uuid1().time == uuid.uuid6().time == gregorian + 1
+        ordered = [uuid.uuid7() for _ in range(20)]
+        assert ordered == sorted(set(ordered)) and {value.time for value in ordered} == {time.time_ns() // 1_000_000}
+        assert uuid.uuid1().node == uuid.uuid6().node == uuid.getnode() == 0x02_00_00_00_00_01
 
     async def jobs(self) -> None:
         for workers in 1, 8:
@@ -165,7 +176,7 @@ class Exercises(aio.Node):
         ways: dict[str, Callable[[], object]] = {
             "thread": threading.Thread(target=int).start, "subprocess": lambda: subprocess.run(["true"]),
             "time.sleep": lambda: time.sleep(1), "add_reader": lambda: self.loop.add_reader(0, int),
-            "thread-wait": lambda: threading.Event().wait(1)}
+            "thread-wait": lambda: threading.Event().wait(1), "subinterpreter": interpreters.create}
         try:
             ways[ARGUMENT]()
         except BaseException:
@@ -273,4 +284,6 @@ class Exercises(aio.Node):
         await asyncio.sleep(0.001)
 
 
+if EXERCISE == "uuids":
+    uuid.uuid6(1), uuid.uuid7()
 aio.serve(Exercises)
