@@ -44,7 +44,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     static struct near_run run;
     target_begin_input(data, size);
     struct near_origin *origin = near_search_open(&search, (const char *)data, size, &edits);
-    if (origin == NULL) return REJECTED;
+    if (origin == nullptr) return REJECTED;
     ignored = target.ignored;
     run.simulator = &target.simulator;
     run.start = &origin->start;
@@ -52,7 +52,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     run.result = &result;
     run.ignored = &ignored;
     run.observe = behaviour_note;
-    run.points = edits.count == 0 || origin->cost == 0 ? origin->points : NULL;
+    run.points = edits.count == 0 || origin->cost == 0 ? origin->points : nullptr;
     const struct play_result *play = &result.play;
     do near_play(&run);
     while (target_ignores(&play->violation, &ignored));

@@ -19,7 +19,7 @@ int LLVMFuzzerInitialize(int *argc, char ***argv) {
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     FILE *file = fopen(path, "wb");
-    assert(file != NULL);
+    assert(file != nullptr);
     size_t written = fwrite(data, 1, size, file);
     int status = fclose(file);
     assert(written == size && status == 0);

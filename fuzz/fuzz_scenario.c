@@ -62,9 +62,9 @@ static void check_errors(const struct scenario_errors *errors) {
 
 /* To be freed. */
 static char *format(const struct scenario *s, size_t *size) {
-    char *text = NULL;
+    char *text = nullptr;
     FILE *out = open_memstream(&text, size);
-    assert(out != NULL);
+    assert(out != nullptr);
     scenario_print(s, out);
     int status = fclose(out);
     assert(status == 0);

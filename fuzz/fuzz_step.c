@@ -29,7 +29,7 @@ static const char *play_event(struct hammer *h, const uint8_t *bytes, size_t num
     if (h->random_source == 0) {
         h->random_source = read_random(bytes + 2);
         hammer_restart(h);
-        return NULL;
+        return nullptr;
     }
     struct raft_event event = roll_event(&h->random_source, &h->node.raft, &m);
     if (event.type == RAFT_READ) event.u.read = number;
@@ -43,7 +43,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     hammer_restart(&h);
     for (size_t i = 0; i < size / EVENT_SIZE; i++) {
         const char *wrong = play_event(&h, data + i * EVENT_SIZE, i + 1);
-        if (wrong == NULL) continue;
+        if (wrong == nullptr) continue;
         fprintf(stderr, "event %zu: %s\n", i + 1, wrong);
         abort();
     }

@@ -52,7 +52,7 @@ static void save_again(const struct raft_stored *found) {
     struct raft_storage_write writes[RAFT_STORAGE_WRITES_MAX];
     uint64_t size = raft_storage_size(&storage, &raft, &found->contents);
     uint8_t *buffer = malloc(size), marks[MARKS_SIZE];
-    check(buffer != NULL);
+    check(buffer != nullptr);
     check(raft_storage_save(&storage, &raft, &found->contents, buffer, writes) == 3);
     for (int i = 1; i <= 2; i++) memcpy(marks + writes[i].offset, writes[i].bytes, writes[i].size);
     struct raft_data files[] = {{marks, sizeof marks}, {buffer, size}, {buffer, size}};

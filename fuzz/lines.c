@@ -10,8 +10,8 @@ size_t line_find(const uint8_t *data, size_t size, uint64_t number) {
 }
 
 size_t line_length(const uint8_t *data, size_t size, size_t at) {
-    const uint8_t *end = size == at ? NULL : memchr(data + at, '\n', size - at);
-    return end == NULL ? size - at : (size_t)(end - data) + 1 - at;
+    const uint8_t *end = size == at ? nullptr : memchr(data + at, '\n', size - at);
+    return end == nullptr ? size - at : (size_t)(end - data) + 1 - at;
 }
 
 size_t line_insert(uint8_t *data, size_t size, size_t size_max, size_t at, const void *text,

@@ -20,7 +20,7 @@ size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t size_max) {
 static int run_file(const char *path) {
     static uint8_t input[INPUT_MAX];
     FILE *file = fopen(path, "rb");
-    if (file == NULL) {
+    if (file == nullptr) {
         fprintf(stderr, "%s: %s\n", path, strerror(errno));
         return EXIT_IO;
     }

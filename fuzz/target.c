@@ -59,16 +59,16 @@ static struct sigaction engine_alarm;
 
 static void forward_alarm(int signal_number, siginfo_t *info, void *context) {
     struct simulated_libc *interrupted = simulated_libc_current;
-    simulated_libc_current = NULL;
+    simulated_libc_current = nullptr;
     engine_alarm.sa_sigaction(signal_number, info, context);
     simulated_libc_current = interrupted;
 }
 
 static void wrap_alarm(void) {
-    sigaction(SIGALRM, NULL, &engine_alarm);
+    sigaction(SIGALRM, nullptr, &engine_alarm);
     struct sigaction action = engine_alarm;
     action.sa_sigaction = forward_alarm;
-    if (engine_alarm.sa_flags & SA_SIGINFO) sigaction(SIGALRM, &action, NULL);
+    if (engine_alarm.sa_flags & SA_SIGINFO) sigaction(SIGALRM, &action, nullptr);
 }
 
 /* The runtime of a Go library requires SA_ONSTACK. */
@@ -79,20 +79,20 @@ static void start_timer(void) {
     struct sigaction action = {.sa_handler = tick, .sa_flags = SA_RESTART | SA_ONSTACK};
     wrap_alarm();
     threaded_library_intercept_faults();
-    sigaction(SIGVTALRM, &action, NULL);
-    if (timer_create(CLOCK_MONOTONIC, &event, &timer) == 0) timer_settime(timer, 0, &second, NULL);
+    sigaction(SIGVTALRM, &action, nullptr);
+    if (timer_create(CLOCK_MONOTONIC, &event, &timer) == 0) timer_settime(timer, 0, &second, nullptr);
 }
 
 /* ---- options ---- */
 
-static _Noreturn void reject(const char *what, const char *value, const char *problem) {
+[[noreturn]] static void reject(const char *what, const char *value, const char *problem) {
     fprintf(stderr, "%s '%s': %s\n", what, value, problem);
     exit(EXIT_USAGE);
 }
 
-/* Returns the text after the prefix, or NULL. */
+/* Returns the text after the prefix, or nullptr. */
 static char *value_of(char *argument, const char *prefix) {
-    return strncmp(argument, prefix, strlen(prefix)) == 0 ? argument + strlen(prefix) : NULL;
+    return strncmp(argument, prefix, strlen(prefix)) == 0 ? argument + strlen(prefix) : nullptr;
 }
 
 static void parse_conditions(const char *text) {
@@ -112,31 +112,31 @@ static void parse_check(const char *name, check_set *checks) {
 
 static void parse_ignored(const char *signature) {
     const char *problem = ignored_parse(&target.ignored, signature);
-    if (problem != NULL) reject("signature", signature, problem);
+    if (problem != nullptr) reject("signature", signature, problem);
 }
 
 static void parse_option(char *argument, check_set *checks) {
     char *node = value_of(argument, "--node="), *request = value_of(argument, "--request=");
     char *check = value_of(argument, "--check="), *pattern = value_of(argument, "--accept=");
     char *conditions = value_of(argument, "--when="), *build = value_of(argument, "--build=");
-    if (build != NULL && strcmp(build, build_id) != 0)
+    if (build != nullptr && strcmp(build, build_id) != 0)
         reject("build", build, "the fuzzer was built from other sources; run './dev fuzz' again");
-    is_started_by_raftsim |= build != NULL;
-    if (node != NULL) target.node = node;
-    if (request != NULL) target.request = request;
-    if (check != NULL) parse_check(check, checks);
+    is_started_by_raftsim |= build != nullptr;
+    if (node != nullptr) target.node = node;
+    if (request != nullptr) target.request = request;
+    if (check != nullptr) parse_check(check, checks);
     const char *signature = value_of(argument, "--ignore=");
-    if (signature != NULL) parse_ignored(signature);
-    if (pattern != NULL) accepted[accepted_count++].pattern = pattern;
-    if (conditions != NULL) parse_conditions(conditions);
+    if (signature != nullptr) parse_ignored(signature);
+    if (pattern != nullptr) accepted[accepted_count++].pattern = pattern;
+    if (conditions != nullptr) parse_conditions(conditions);
     if (strcmp(argument, "--harmless") == 0) {
         if (accepted_count == 0) reject("option", argument, "expected --accept before it");
         accepted[accepted_count - 1].is_harmless = true;
     }
     char *prefix = value_of(argument, "-artifact_prefix="),
          *others = value_of(argument, "--beside=");
-    if (prefix != NULL) finding_prefix = prefix;
-    if (others != NULL) target.other_fuzzers = (uint32_t)strtoul(others, NULL, 10);
+    if (prefix != nullptr) finding_prefix = prefix;
+    if (others != nullptr) target.other_fuzzers = (uint32_t)strtoul(others, nullptr, 10);
     target.has_named_starts |= strcmp(argument, "--named") == 0;
     keeps_going |= strcmp(argument, "--keep-going") == 0;
 }
@@ -166,14 +166,14 @@ static void prepare_confinement(int argc, char **argv) {
 void target_initialize(int argc, char **argv) {
     const char *variable = getenv("RAFTSIM_NODE");
     check_set checks = 0;
-    target.node = variable != NULL ? variable : "raft";
+    target.node = variable != nullptr ? variable : "raft";
     target.request = INPUT_REQUEST_DEFAULT;
     accepted = exit_if_null(calloc((size_t)argc + 1, sizeof *accepted));
     for (int i = 1; i < argc; i++) parse_option(argv[i], &checks);
     prepare_confinement(argc, argv);
     struct node_problem problem;
     const struct node_impl *impl = node_open_argument(target.node, &problem);
-    if (impl == NULL) reject("node", target.node, problem.text);
+    if (impl == nullptr) reject("node", target.node, problem.text);
     if (!input_request_parse(target.request, impl, &target.campaign))
         reject("request", target.request, "expected text such as '3..5 lease=0'");
     if (!simulator_new(&target.simulator, impl, checks != 0 ? checks : CHECK_ALL))
@@ -193,7 +193,7 @@ void target_begin_input(const uint8_t *data, size_t size) {
     behaviour_note_input();
 }
 
-/* Returns the first entry that accepts the violation, or NULL. */
+/* Returns the first entry that accepts the violation, or nullptr. */
 static const struct known_entry *find_accepted(const struct violation *violation,
                                                char signature[OUTCOME_SIGNATURE_MAX]) {
     struct text t = text_begin(signature, OUTCOME_SIGNATURE_MAX);
@@ -202,14 +202,14 @@ static const struct known_entry *find_accepted(const struct violation *violation
         circumstances_of(&target.simulator.cluster->circumstances, violation);
     for (size_t i = 0; i < accepted_count; i++)
         if (known_accepts(&accepted[i], signature, &run)) return &accepted[i];
-    return NULL;
+    return nullptr;
 }
 
 bool target_ignores(const struct violation *violation, struct ignored *ignored) {
     char signature[OUTCOME_SIGNATURE_MAX];
     const struct known_entry *entry =
-        violation->is_found ? find_accepted(violation, signature) : NULL;
-    if (entry == NULL || !entry->is_harmless || !ignored_add(ignored, violation)) return false;
+        violation->is_found ? find_accepted(violation, signature) : nullptr;
+    if (entry == nullptr || !entry->is_harmless || !ignored_add(ignored, violation)) return false;
     fprintf(stderr, "raftsim-harmless %td %s\n", entry - accepted, signature);
     ticks = 0;
     return true;
@@ -218,9 +218,9 @@ bool target_ignores(const struct violation *violation, struct ignored *ignored) 
 static bool is_accepted(const struct violation *violation) {
     char signature[OUTCOME_SIGNATURE_MAX];
     const struct known_entry *entry = find_accepted(violation, signature);
-    if (entry == NULL && !finding_table_has(&reported, signature)) return false;
+    if (entry == nullptr && !finding_table_has(&reported, signature)) return false;
     fprintf(stderr, "raftsim-accepted %zu %s\n",
-            entry != NULL ? (size_t)(entry - accepted) : accepted_count, signature);
+            entry != nullptr ? (size_t)(entry - accepted) : accepted_count, signature);
     return true;
 }
 
@@ -253,7 +253,7 @@ static void print_details(const struct violation *violation) {
     }
     describe_cluster(target.simulator.cluster, &description);
     char *rest = description.backtrace;
-    for (const char *frame; (frame = strsep(&rest, "\n")) != NULL && rest != NULL;)
+    for (const char *frame; (frame = strsep(&rest, "\n")) != nullptr && rest != nullptr;)
         fprintf(stderr, "raftsim-detail %s\n", frame);
 }
 

@@ -2,13 +2,12 @@
 #ifndef ABOUT_H
 #define ABOUT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/common/violation.h"
 #include "node/machine/replicas.h"
 
-/* Texts are borrowed; NULL or empty: there is none. */
+/* Texts are borrowed; nullptr or empty: there is none. */
 struct report_about {
     const char *title;        /* "A run of seed 42, profile swarm", or the title of the scenario. */
     const char *node, *build; /* The implementation under test. */

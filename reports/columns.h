@@ -9,7 +9,6 @@
 #ifndef COLUMNS_H
 #define COLUMNS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -37,14 +37,14 @@ static void write_entry(FILE *out, const struct gallery_entry *s) {
     page_add_html(out, s->path);
     fputs("\"><a href=\"", out);
     page_add_link(out, s->path);
-    fprintf(out, "\">%s<strong>", s->picture != NULL ? s->picture : "");
+    fprintf(out, "\">%s<strong>", s->picture != nullptr ? s->picture : "");
     page_add_html(out, s->title);
     fputs("</strong></a><span>", out);
     page_add_html(out, s->reference);
     fputs("</span>", out);
-    if (s->outcome != NULL && *s->outcome != 0) fputs("<span class=\"wrong\">violates ", out);
+    if (s->outcome != nullptr && *s->outcome != 0) fputs("<span class=\"wrong\">violates ", out);
     page_add_html(out, s->outcome);
-    if (s->outcome != NULL && *s->outcome != 0) fputs("</span>", out);
+    if (s->outcome != nullptr && *s->outcome != 0) fputs("</span>", out);
     fputc('\n', out);
 }
 

@@ -2,11 +2,10 @@
 #ifndef GALLERY_H
 #define GALLERY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 
-/* Texts are borrowed; NULL or empty: there is none. */
+/* Texts are borrowed; nullptr or empty: there is none. */
 struct gallery_entry {
     const char *group; /* Its directory: "election"; empty: it is in none. */
     const char *path;  /* Its page, from this one on: "election/campaign.html". */
@@ -20,7 +19,7 @@ struct gallery {
     const char *title, *about;           /* The second one is a sentence or more. */
     const struct gallery_entry *entries; /* Those of one group are neighbours. */
     size_t count;
-    /* A sentence about a group; NULL: there is none. */
+    /* A sentence about a group; nullptr: there is none. */
     const char *(*about_group)(const void *context, const char *group);
     const void *context;
 };

@@ -11,7 +11,7 @@ void mermaid_begin(struct mermaid *m, FILE *out) { *m = (struct mermaid){.out = 
 /* Semicolons and hashes end a text in Mermaid, which takes tags and entities for HTML. */
 static void add_escaped(struct text *t, const char *words) {
     for (; *words != 0; words++) {
-        if (strchr("#;<&", *words) != NULL) text_add(t, "#%d;", *words);
+        if (strchr("#;<&", *words) != nullptr) text_add(t, "#%d;", *words);
         else text_add(t, "%c", (unsigned char)*words < ' ' ? ' ' : *words);
     }
 }
@@ -33,7 +33,7 @@ static void note_logs(struct note *n, const struct performed *p) {
     char lines[NOTE_MAX / 2];
     struct text text = text_begin(lines, sizeof lines);
     performed_text_logs(p, &text);
-    for (char *at = lines, *end; (end = strchr(at, '\n')) != NULL; at = end + 1) {
+    for (char *at = lines, *end; (end = strchr(at, '\n')) != nullptr; at = end + 1) {
         *end = 0;
         note_line(n, at);
     }
@@ -130,10 +130,10 @@ void mermaid_write_event(void *context, const struct cluster *c, const struct re
 bool mermaid_end(struct mermaid *m, const char *verdict) {
     if (!m->has_begun) fprintf(m->out, "sequenceDiagram\n    participant n1\n");
     node_id last = 1;
-    while (last < NODE_MAX && m->states[last + 1].role != NULL) last++;
+    while (last < NODE_MAX && m->states[last + 1].role != nullptr) last++;
     struct note note;
     note.text = text_begin(note.words, sizeof note.words);
-    if (verdict != NULL) note_line(&note, verdict);
-    if (verdict != NULL) write_note(m, 1, last, note.words);
+    if (verdict != nullptr) note_line(&note, verdict);
+    if (verdict != nullptr) write_note(m, 1, last, note.words);
     return !m->is_too_long;
 }

@@ -30,7 +30,7 @@ struct mermaid {
 void mermaid_begin(struct mermaid *m, FILE *out);
 /* The `emit` of an event source, with a mermaid as its context. */
 void mermaid_write_event(void *context, const struct cluster *c, const struct report_event *event);
-/* Ends the diagram with the verdict, unless that is NULL. False: the run is too long, and the text
+/* Ends the diagram with the verdict, unless that is nullptr. False: the run is too long, and the text
  * is only its beginning. */
 bool mermaid_end(struct mermaid *m, const char *verdict);
 

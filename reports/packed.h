@@ -2,7 +2,6 @@
 #ifndef PACKED_H
 #define PACKED_H
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <zlib.h>
 

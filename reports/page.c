@@ -12,8 +12,8 @@
 /* ---- texts ---- */
 
 void page_add_html(FILE *out, const char *text) {
-    for (; text != NULL && *text != 0; text++) {
-        if (strchr("<>&\"", *text) != NULL) fprintf(out, "&#%d;", *text);
+    for (; text != nullptr && *text != 0; text++) {
+        if (strchr("<>&\"", *text) != nullptr) fprintf(out, "&#%d;", *text);
         else fputc(*text, out);
     }
 }
@@ -22,7 +22,7 @@ void page_add_link(FILE *out, const char *path) {
     for (; *path != 0; path++) {
         unsigned char byte = (unsigned char)*path;
         bool is_plain = (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z') ||
-                        (byte >= '0' && byte <= '9') || strchr("/.-_~", byte) != NULL;
+                        (byte >= '0' && byte <= '9') || strchr("/.-_~", byte) != nullptr;
         if (is_plain) fputc(byte, out);
         else fprintf(out, "%%%02X", byte);
     }
@@ -36,7 +36,7 @@ static const char *const labels[] = {[PAGE_ORIGINAL] = "Original run",
                                      [PAGE_RULE] = "Rule example"};
 
 static const char *outcome_of(const struct report_about *a) {
-    return a->has_failed || a->check != NULL ? a->outcome : "passed";
+    return a->has_failed || a->check != nullptr ? a->outcome : "passed";
 }
 
 static void write_time(FILE *out, uint64_t time_us) {
@@ -58,7 +58,7 @@ static void write_lines(FILE *out, const struct timeline *t) {
 }
 
 static void write_block(FILE *out, const char *name, const char *text) {
-    if (text == NULL || *text == 0) return;
+    if (text == nullptr || *text == 0) return;
     fprintf(out, "<p>%s<pre>", name);
     page_add_html(out, text);
     fputs("</pre>\n", out);
@@ -113,14 +113,14 @@ static void write_summary(FILE *out, const struct page_run *run) {
 
 /* The viewer expects a string in every text field. */
 static void put_text(struct json_writer *w, const char *key, const char *text) {
-    json_put_string(w, key, text != NULL ? text : "");
+    json_put_string(w, key, text != nullptr ? text : "");
 }
 
 static void write_violation(struct json_writer *w, const struct violation *v) {
-    put_text(w, "section", v->is_found ? check_table[v->check].section : NULL);
-    put_text(w, "holds", v->is_found ? check_table[v->check].holds : NULL);
+    put_text(w, "section", v->is_found ? check_table[v->check].section : nullptr);
+    put_text(w, "holds", v->is_found ? check_table[v->check].holds : nullptr);
     json_begin_object(w, "violation");
-    put_text(w, "message", v->is_found ? message_table[v->message].id : NULL);
+    put_text(w, "message", v->is_found ? message_table[v->message].id : nullptr);
     violation_put_fields(w, "fields", v);
     violation_put_nodes(w, "nodes", v);
     struct violation shown = *v;
@@ -136,10 +136,10 @@ static void write_violation(struct json_writer *w, const struct violation *v) {
 
 static void write_machines(struct json_writer *w, const struct replica_states *states) {
     json_begin_array(w, "machines");
-    for (uint32_t node = 0; states != NULL && node < REPLICAS_MAX; node++) {
+    for (uint32_t node = 0; states != nullptr && node < REPLICAS_MAX; node++) {
         const struct replica_state *s = &states->nodes[node];
         if (!s->is_known) continue;
-        json_begin_object(w, NULL);
+        json_begin_object(w, nullptr);
         json_put_uint(w, "node", node);
         json_put_uint(w, "index", s->index);
         json_put_bool(w, "differs", s->differs);
@@ -152,8 +152,8 @@ static void write_machines(struct json_writer *w, const struct replica_states *s
 
 static void write_store_crashes(struct json_writer *w, const struct replica_states *states) {
     json_begin_array(w, "storeCrashes");
-    for (uint32_t i = 0; states != NULL && i < states->crashes.count; i++)
-        put_text(w, NULL, states->crashes.texts[i]);
+    for (uint32_t i = 0; states != nullptr && i < states->crashes.count; i++)
+        put_text(w, nullptr, states->crashes.texts[i]);
     json_close(w);
 }
 
@@ -164,7 +164,7 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
                                         [PAGE_SHRUNK] = "shrunk",
                                         [PAGE_REFERENCE] = "reference",
                                         [PAGE_RULE] = "rule"};
-    json_begin_object(w, NULL);
+    json_begin_object(w, nullptr);
     put_text(w, "role", roles[run->role]);
     put_text(w, "label", labels[run->role]);
     put_text(w, "title", a->title);
@@ -199,13 +199,13 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     json_put_uint(w, "gapRow", t->gap_row);
     json_put_bool(w, "isCut", t->columns.is_full);
     json_begin_array(w, "fields");
-    for (unsigned i = 0; i < TIMELINE_FIELD_COUNT; i++) put_text(w, NULL, timeline_field_names[i]);
+    for (unsigned i = 0; i < TIMELINE_FIELD_COUNT; i++) put_text(w, nullptr, timeline_field_names[i]);
     json_close(w);
     json_begin_object(w, "columns");
     for (unsigned i = 0; i < TIMELINE_COLUMN_COUNT; i++) {
         json_begin_array(w, timeline_column_names[i]);
-        json_put_uint(w, NULL, t->columns.columns[i].size);
-        json_put_uint(w, NULL, t->columns.columns[i].count);
+        json_put_uint(w, nullptr, t->columns.columns[i].size);
+        json_put_uint(w, nullptr, t->columns.columns[i].count);
         json_close(w);
     }
     json_close(w);
@@ -232,9 +232,9 @@ static bool write_columns(FILE *out, const struct page_run *runs, size_t count) 
 /* The link leads from one page of the gallery to another one. */
 static void write_link(FILE *out, const struct page_place *place, const struct page_link *link,
                        const char *relation) {
-    if (link->path == NULL) return;
+    if (link->path == nullptr) return;
     fprintf(out, "<a rel=\"%s\" href=\"", relation);
-    for (const char *at = place->path; (at = strchr(at, '/')) != NULL; at++) fputs("../", out);
+    for (const char *at = place->path; (at = strchr(at, '/')) != nullptr; at++) fputs("../", out);
     page_add_link(out, link->path);
     fputs("\">", out);
     page_add_html(out, link->title);
@@ -242,7 +242,7 @@ static void write_link(FILE *out, const struct page_place *place, const struct p
 }
 
 static void write_place(FILE *out, const struct page_place *place) {
-    if (place == NULL) return;
+    if (place == nullptr) return;
     fputs("<nav id=\"stories\" aria-label=\"Other scenarios\">\n", out);
     write_link(out, place, &place->gallery, "up");
     write_link(out, place, &place->previous, "prev");
@@ -254,7 +254,7 @@ static void write_place(FILE *out, const struct page_place *place) {
 
 const char *page_write_until(FILE *out, const char *template, const char *mark) {
     const char *at = strstr(template, mark);
-    assert(at != NULL);
+    assert(at != nullptr);
     fwrite(template, 1, (size_t)(at - template), out);
     return at + strlen(mark);
 }
@@ -273,7 +273,7 @@ bool page_write(FILE *out, const struct page_run *runs, size_t count,
             write_summary(out, &runs[i]);
     rest = page_write_until(out, rest, "@about@");
     struct json_writer w = {.file = out, .is_in_html = true};
-    json_begin_array(&w, NULL);
+    json_begin_array(&w, nullptr);
     for (size_t i = 0; i < count; i++) write_about(&w, &runs[i]);
     json_close(&w);
     rest = page_write_until(out, rest, "@columns@");

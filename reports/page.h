@@ -26,14 +26,14 @@ struct page_run {
 
 /* A page of a gallery leads to others. Paths begin at the directory of the gallery. */
 struct page_link {
-    const char *path, *title; /* NULL: there is none. */
+    const char *path, *title; /* nullptr: there is none. */
 };
 struct page_place {
     const char *path; /* That of the page itself. */
     struct page_link gallery, previous, next;
 };
 
-/* Writes the page of one run or more; the first one is shown first. `place` is NULL if the page
+/* Writes the page of one run or more; the first one is shown first. `place` is nullptr if the page
  * stands alone. False: there is no memory; errors of the file are left to the caller. */
 bool page_write(FILE *out, const struct page_run *runs, size_t count,
                 const struct page_place *place);

@@ -145,7 +145,7 @@ static void put_annotation(struct message *event, const char *name, const char *
                            uint64_t number) {
     struct message annotation = {0};
     put_string(&annotation, ANNOTATION_NAME, name);
-    if (text != NULL) put_string(&annotation, ANNOTATION_STRING, text);
+    if (text != nullptr) put_string(&annotation, ANNOTATION_STRING, text);
     else put_number(&annotation, ANNOTATION_INT, number);
     put_message(event, EVENT_DEBUG_ANNOTATIONS, &annotation);
 }
@@ -160,13 +160,13 @@ static struct message begin_packet(const struct perfetto *p) {
     return packet;
 }
 
-/* An event with a name, or without one if that is NULL. */
+/* An event with a name, or without one if that is nullptr. */
 static void write_event(struct perfetto *p, uint64_t uuid, enum event_type_value type,
                         const char *name) {
     struct message packet = begin_packet(p), event = {0};
     put_number(&event, EVENT_TYPE, type);
     put_number(&event, EVENT_TRACK_UUID, uuid);
-    if (name != NULL) put_name(p, &packet, &event, name);
+    if (name != nullptr) put_name(p, &packet, &event, name);
     put_message(&packet, PACKET_TRACK_EVENT, &event);
     write_packet(p, &packet);
 }
@@ -175,7 +175,7 @@ static void write_event(struct perfetto *p, uint64_t uuid, enum event_type_value
 static void show(struct perfetto *p, node_id id, enum perfetto_track track, const char *name) {
     char *shown = p->shown[id][track];
     if (strcmp(shown, name) == 0) return;
-    if (shown[0] != 0) write_event(p, track_uuid(id, (int)track), SLICE_END, NULL);
+    if (shown[0] != 0) write_event(p, track_uuid(id, (int)track), SLICE_END, nullptr);
     if (name[0] != 0) write_event(p, track_uuid(id, (int)track), SLICE_BEGIN, name);
     snprintf(shown, PERFETTO_NAME_SIZE, "%s", name);
 }
@@ -208,7 +208,7 @@ static void write_instant(struct perfetto *p, const struct report_event *e) {
     put_number(&event, EVENT_TYPE, INSTANT);
     put_number(&event, EVENT_TRACK_UUID, track_uuid(event_host(e), TRACK_MESSAGES));
     put_name(p, &packet, &event, name);
-    put_annotation(&event, "step", NULL, e->step);
+    put_annotation(&event, "step", nullptr, e->step);
     put_annotation(&event, "words", e->words, 0);
     char lines[sizeof event.bytes / 2];
     struct text logged = text_begin(lines, sizeof lines);
@@ -260,5 +260,5 @@ void perfetto_end(struct perfetto *p, const char *verdict) {
     for (node_id id = 1; id <= p->node_count; id++)
         for (int i = 0; i < TRACK_MESSAGES; i++) show(p, id, (enum perfetto_track)i, "");
     if (!p->has_begun) write_track(p, 0, TRACK_MESSAGES, "actions");
-    if (verdict != NULL) write_event(p, track_uuid(0, TRACK_MESSAGES), INSTANT, verdict);
+    if (verdict != nullptr) write_event(p, track_uuid(0, TRACK_MESSAGES), INSTANT, verdict);
 }

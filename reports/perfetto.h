@@ -34,7 +34,7 @@ struct perfetto {
 void perfetto_begin(struct perfetto *p, FILE *out);
 /* The `emit` of an event source, with a perfetto as its context. */
 void perfetto_write_event(void *context, const struct cluster *c, const struct report_event *event);
-/* Ends what the tracks show, and adds the verdict, unless that is NULL. */
+/* Ends what the tracks show, and adds the verdict, unless that is nullptr. */
 void perfetto_end(struct perfetto *p, const char *verdict);
 
 #endif

@@ -19,7 +19,7 @@ static void put_id(struct json_writer *w, const char *key, node_id id) {
 static void put_ids(struct json_writer *w, const char *key, node_set set) {
     json_begin_array(w, key);
     for (node_id id = 1; id <= NODE_MAX; id++)
-        if (set >> id & 1) put_id(w, NULL, id);
+        if (set >> id & 1) put_id(w, nullptr, id);
     json_close(w);
 }
 
@@ -35,7 +35,7 @@ static struct json_writer begin_line(struct raft_trace *t, const struct cluster 
     struct node_members members = {0}; /* A node that crashed within the step has none. */
     if (c->processes[id].is_alive) c->impl->members(cluster_node(c, id), &members);
     t->time_ns = t->time_ns >= c->clock_us * 1000 ? t->time_ns + 1 : c->clock_us * 1000;
-    struct json_writer w = json_begin_line(t->out, NULL);
+    struct json_writer w = json_begin_line(t->out, nullptr);
     json_put_string(&w, "level", "debug");
     json_put_raw(&w, "ts", "%" PRIu64 ".%09" PRIu64, origin + t->time_ns / second,
                  t->time_ns % second);
@@ -53,8 +53,8 @@ static struct json_writer begin_line(struct raft_trace *t, const struct cluster 
     json_put_string(&w, "role", roles[v->role]);
     json_put_uint(&w, "log", v->last);
     json_begin_array(&w, "conf");
-    put_ids(&w, NULL, members.voters);
-    put_ids(&w, NULL, members.outgoing);
+    put_ids(&w, nullptr, members.voters);
+    put_ids(&w, nullptr, members.outgoing);
     json_close(&w);
     return w;
 }
@@ -79,14 +79,14 @@ static const struct message_type {
     {"vote-reply", "MsgVoteResp", "RequestVoteResponse"},
 };
 
-/* NULL: etcd/raft does not trace it. */
+/* nullptr: etcd/raft does not trace it. */
 static const struct message_type *find_type(const char *words) {
     size_t length = strcspn(words, " ");
     for (size_t i = 0; i < sizeof message_types / sizeof message_types[0]; i++)
         if (strlen(message_types[i].word) == length &&
             memcmp(message_types[i].word, words, length) == 0)
             return &message_types[i];
-    return NULL;
+    return nullptr;
 }
 
 /* The contents of a packet, as its words describe them. */
@@ -98,7 +98,7 @@ struct message_words {
 /* The number after the word; 0: there is no such word. */
 static uint64_t number_after(const char *words, const char *word) {
     const char *at = strstr(words, word);
-    return at == NULL ? 0 : strtoull(at + strlen(word), NULL, 10);
+    return at == nullptr ? 0 : strtoull(at + strlen(word), nullptr, 10);
 }
 
 /* Reads a description such as "append 2/4..2/5 prev 2/3 commit 3 term 2" (node.h): an entry is
@@ -108,16 +108,16 @@ static struct message_words read_words(const char *words, const struct message_t
                               .commit = number_after(words, " commit "),
                               .entries = number_after(words, "append ")};
     uint64_t before = 0; /* The index of the entry before the last one. */
-    for (const char *at = words; (at = strchr(at, '/')) != NULL; at++) {
+    for (const char *at = words; (at = strchr(at, '/')) != nullptr; at++) {
         const char *from = at;
         while (from > words && from[-1] >= '0' && from[-1] <= '9') from--;
         before = m.index;
-        m.log_term = strtoull(from, NULL, 10);
-        m.index = strtoull(at + 1, NULL, 10);
+        m.log_term = strtoull(from, nullptr, 10);
+        m.index = strtoull(at + 1, nullptr, 10);
     }
-    m.is_rejected = strstr(words, " refused") != NULL || strstr(words, " rejects ") != NULL;
-    if (strstr(words, " entries ") == NULL) m.entries = before > m.index ? before - m.index : 0;
-    if (strstr(words, " rejects ") != NULL) {
+    m.is_rejected = strstr(words, " refused") != nullptr || strstr(words, " rejects ") != nullptr;
+    if (strstr(words, " entries ") == nullptr) m.entries = before > m.index ? before - m.index : 0;
+    if (strstr(words, " rejects ") != nullptr) {
         m.hint = m.index;
         m.index = number_after(words, " rejects ");
     }
@@ -129,7 +129,7 @@ static struct message_words read_words(const char *words, const struct message_t
 static void write_trace_message(struct raft_trace *t, const struct cluster *c,
                                 const struct report_event *e, const struct node_view *v) {
     const struct message_type *type = find_type(e->words);
-    if (type == NULL) return;
+    if (type == nullptr) return;
     bool is_sent = e->kind == REPORT_SEND;
     node_id from = is_sent ? e->node : e->peer, to = is_sent ? e->peer : e->node;
     struct message_words m = read_words(e->words, type);
@@ -140,8 +140,8 @@ static void write_trace_message(struct raft_trace *t, const struct cluster *c,
     json_put_string(&w, "type", type->type);
     /* A hosted node chooses its labels, so a number that they lack is unknown, and not 0. */
     bool is_known = !node_facts(c->impl)->has_own_labels,
-         has_entry = is_known || strchr(e->words, '/') != NULL;
-    if (is_known || strstr(e->words, " term ") != NULL) json_put_uint(&w, "term", m.term);
+         has_entry = is_known || strchr(e->words, '/') != nullptr;
+    if (is_known || strstr(e->words, " term ") != nullptr) json_put_uint(&w, "term", m.term);
     put_id(&w, "from", from);
     put_id(&w, "to", to);
     if (has_entry) {
@@ -149,7 +149,7 @@ static void write_trace_message(struct raft_trace *t, const struct cluster *c,
         json_put_uint(&w, "logTerm", m.log_term);
         json_put_uint(&w, "index", m.index);
     }
-    if (is_known || strstr(e->words, " commit ") != NULL) json_put_uint(&w, "commit", m.commit);
+    if (is_known || strstr(e->words, " commit ") != nullptr) json_put_uint(&w, "commit", m.commit);
     put_id(&w, "vote", 0);
     json_put_bool(&w, "reject", m.is_rejected);
     if (has_entry) json_put_uint(&w, "rejectHint", m.hint);
@@ -171,7 +171,7 @@ static void write_trace_message(struct raft_trace *t, const struct cluster *c,
 static void put_changes(struct json_writer *w, node_set set, const char *action) {
     for (node_id id = 1; id <= NODE_MAX; id++) {
         if ((set >> id & 1) == 0) continue;
-        json_begin_object(w, NULL);
+        json_begin_object(w, nullptr);
         put_id(w, "nid", id);
         json_put_string(w, "action", action);
         json_close(w);

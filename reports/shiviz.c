@@ -22,7 +22,7 @@ static const char *host_name(node_id host) {
 /* The own entry comes first; entries of 0 are left out. */
 static void write_clock(FILE *out, const struct vector_clock *clock, node_id host) {
     struct json_writer w = {.file = out};
-    json_begin_object(&w, NULL);
+    json_begin_object(&w, nullptr);
     json_put_uint(&w, host_name(host), clock->counts[host]);
     for (node_id id = 0; id <= NODE_MAX; id++)
         if (id != host && clock->counts[id] != 0)

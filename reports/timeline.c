@@ -116,8 +116,8 @@ static struct node_entry entry_at(const struct cluster *c, node_id id, uint64_t 
 /* The name that a scenario gave the command, once. */
 static void note_name(struct timeline *t, uint64_t command) {
     const char *name =
-        t->names.name_of == NULL ? NULL : t->names.name_of(t->names.context, command);
-    if (name == NULL) return;
+        t->names.name_of == nullptr ? nullptr : t->names.name_of(t->names.context, command);
+    if (name == nullptr) return;
     CHANGE(t, name_client, client_of(command));
     CHANGE(t, name_number, number_of(command));
     column_add_bytes(&t->columns, TIMELINE_name_text, name, strcspn(name, "\n"));
@@ -244,7 +244,7 @@ static void note_printed(struct timeline *t, const struct performed *p) {
     struct text text = text_begin(lines, sizeof lines);
     performed_text_logs(p, &text);
     column_add_bytes(&t->columns, TIMELINE_printed_text, lines, strlen(lines));
-    for (const char *at = lines; (at = strchr(at, '\n')) != NULL; at++)
+    for (const char *at = lines; (at = strchr(at, '\n')) != nullptr; at++)
         CHANGE(t, printed_row, t->row_count);
 }
 
@@ -291,7 +291,7 @@ static void note_row(struct timeline *t, const struct cluster *c, const struct r
     ADD(t, row_kind, (unsigned)a->type | (is_lost ? 64u : 0u) | (has_trigger ? 128u : 0u));
     ADD(t, row_nodes, e->node * (t->node_count + 1) + e->peer);
     if (e->message != 0) CHANGE(t, row_message, e->message);
-    CHANGE(t, row_line, t->line_of == NULL ? 0 : t->line_of(t->line_context));
+    CHANGE(t, row_line, t->line_of == nullptr ? 0 : t->line_of(t->line_context));
     note_words(t, c, e);
     if (!(is_lost && a->slot == 0)) t->sender = t->row_count + is_before;
     if (a->type == ACTION_END_FAULTS) t->liveness_row = t->row_count + 1;

@@ -104,7 +104,7 @@ struct timeline {
     /* The caller sets these after timeline_begin(). */
     struct operation_names names;
     uint32_t (*line_of)(
-        const void *context); /* The line of the scenario that is played; or NULL. */
+        const void *context); /* The line of the scenario that is played; or nullptr. */
     const void *line_context;
     uint64_t gap_from, gap_to; /* Steps within are left out, both included; 0, 0: none. */
     uint64_t end_step;         /* Later steps are left out; 0: none is. */

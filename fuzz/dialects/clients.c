@@ -47,7 +47,7 @@ const struct hooks late_lease_replies = {.take = delay_lease_reply};
 
 static bool reply_as_follower(struct layer *l, struct item *item) {
     if (item->type != CALL_APPLY || item->value != HOST_EXECUTED) return false;
-    if (l->wrapper->core == NULL || raft_of(l)->role == RAFT_LEADER) return false;
+    if (l->wrapper->core == nullptr || raft_of(l)->role == RAFT_LEADER) return false;
     layer_pass(l, item);
     layer_pass(l, &(struct item){CALL_REPLY, .id = raftsim_command_header(item->bytes).id});
     return true;
@@ -68,7 +68,7 @@ const struct hooks unknown_outcomes = {.take = hide_refusal};
 /* The core has one outcome for an overtaken command and an expired session. `flag` is set if the last
  * command that it has applied was void, although its session is alive. */
 static bool hide_overtaken(struct layer *l, struct item *item) {
-    if (item->type == CALL_APPLY && l->wrapper->core != NULL) {
+    if (item->type == CALL_APPLY && l->wrapper->core != nullptr) {
         const uint64_t session = raftsim_command_header(item->bytes).session;
         l->flag = false;
         for (uint32_t i = 0; i < RAFT_SESSIONS_MAX && item->value == HOST_EXPIRED; i++)
@@ -137,7 +137,7 @@ static bool keep_reads(struct layer *l, struct item *item) {
     l->peer = 0;
     if (l->buffer.size == 0) {
         note_round(l);
-    } else if (m != NULL && m->term == l->term && m->tag == l->index &&
+    } else if (m != nullptr && m->term == l->term && m->tag == l->index &&
                l->set & bit_of(m->source)) {
         l->set &= ~bit_of(m->source);
         if (--l->count == 0) end_reads(l, HOST_OK);

@@ -5,7 +5,7 @@
 /* ---- sets of dialects: one flag for each row ---- */
 
 static bool is_listed(const char *list, const char *name) {
-    for (size_t length; list != NULL && *list != 0; list += length + (list[length] != 0)) {
+    for (size_t length; list != nullptr && *list != 0; list += length + (list[length] != 0)) {
         length = strcspn(list, " ");
         if (length == strlen(name) && strncmp(list, name, length) == 0) return true;
     }
@@ -35,7 +35,7 @@ static const struct dialect *find(const char *name, size_t length, struct text *
              name);
     for (size_t i = 0; i < dialect_count; i++)
         text_add(problem, "%s %s", i > 0 ? "," : "", dialect_table[i].name);
-    return NULL;
+    return nullptr;
 }
 
 static void add_conflicts(struct text *t, const struct dialect *d) {
@@ -47,7 +47,7 @@ static bool choose(const char *names, bool is_chosen[DIALECTS_MAX], struct text 
     for (size_t length; *names != 0; names += length + (names[length] != 0)) {
         length = strcspn(names, "+");
         const struct dialect *d = find(names, length, problem);
-        if (d == NULL) return false;
+        if (d == nullptr) return false;
         for (size_t i = 0; i < dialect_count; i++) {
             if (!is_chosen[i] || !are_in_conflict(d, &dialect_table[i])) continue;
             text_add(problem, "the dialects %s and %s cannot be combined; %s conflicts with:",
@@ -66,16 +66,16 @@ static void declare(struct host_impl *impl, const struct dialect *d) {
     impl->capabilities &= ~d->removes;
     impl->requirements |= d->requirements;
     impl->variations |= d->variations;
-    if (d->hooks != NULL && d->hooks->declare != NULL) d->hooks->declare(impl);
+    if (d->hooks != nullptr && d->hooks->declare != nullptr) d->hooks->declare(impl);
 }
 
 static const struct host_impl *wrap(const struct host_impl *core, const char *names,
                                     dialects_container *container, struct node_problem *problem) {
     struct text t = text_begin(problem->text, sizeof problem->text);
     bool is_chosen[DIALECTS_MAX] = {false};
-    if (!choose(names, is_chosen, &t)) return NULL;
+    if (!choose(names, is_chosen, &t)) return nullptr;
     struct combination *c = calloc(1, sizeof *c);
-    if (c == NULL) abort();
+    if (c == nullptr) abort();
     c->impl = *core;
     c->core = core;
     for (size_t i = 0; i < dialect_count; i++) {
@@ -90,7 +90,7 @@ static const struct host_impl *wrap(const struct host_impl *core, const char *na
 /* ---- the list ---- */
 
 static void print_list(FILE *out, const char *key, const char *list) {
-    if (list != NULL && *list != 0) fprintf(out, "  %s: %s\n", key, list + (*list == ' '));
+    if (list != nullptr && *list != 0) fprintf(out, "  %s: %s\n", key, list + (*list == ' '));
 }
 
 /* The capabilities that only some mutants need. The others turn checks off, which a run reports. */
@@ -129,9 +129,9 @@ static void add_changes(struct text *t, const struct dialect *d) {
     for (const struct dialect *e = dialect_table; e < dialect_table + dialect_count; e++) {
         if (!implies(d, e)) continue;
         declares |= (e->removes | e->requirements | e->variations) != 0;
-        if (e->hooks == NULL) continue;
-        declares |= e->hooks->declare != NULL;
-        reports |= e->hooks->status != NULL || e->hooks->entry != NULL;
+        if (e->hooks == nullptr) continue;
+        declares |= e->hooks->declare != nullptr;
+        reports |= e->hooks->status != nullptr || e->hooks->entry != nullptr;
     }
     if (declares) text_add(t, " declarations");
     if (reports) text_add(t, " reports");

@@ -37,16 +37,16 @@ static void commit_as_leader(struct layer *l, raft_index index) {
 
 /* A follower that knows of a later commit than its leader says so. The leader has that entry (5.4). */
 static bool exchange_commits(struct layer *l, struct item *item) {
-    if (l->wrapper->core == NULL) return false;
+    if (l->wrapper->core == nullptr) return false;
     const struct raft *r = raft_of(l);
     const struct raft_message *m = message_of(item, EVENT_PACKET, RAFT_APPEND);
-    if (m != NULL && m->term == r->term && m->commit < r->commit)
+    if (m != nullptr && m->term == r->term && m->commit < r->commit)
         layer_send(l,
                    (struct raft_message){PACKET_COMMIT, .target = m->source, .term = r->term,
                                          .commit = r->commit},
-                   NULL, 0);
+                   nullptr, 0);
     m = message_of(item, EVENT_PACKET, PACKET_COMMIT);
-    if (m == NULL) return layer_drops_injected(l, item);
+    if (m == nullptr) return layer_drops_injected(l, item);
     if (r->role == RAFT_LEADER && m->term == r->term && m->commit > r->commit &&
         m->commit <= r->last)
         commit_as_leader(l, m->commit);

@@ -67,7 +67,7 @@ enum { PACKET_PROPOSAL = 64, PACKET_READ, PACKET_RELAY, PACKET_COMMIT, PACKET_EN
 
 struct layer;
 
-/* Each may be NULL. */
+/* Each may be nullptr. */
 struct hooks {
     /* Gets each event and call. If it returns false, the item passes on as the hook has left it. */
     bool (*take)(struct layer *, struct item *);
@@ -82,7 +82,7 @@ struct hooks {
     void (*declare)(struct host_impl *);
 };
 
-/* Lists are names with blanks between them, or NULL. */
+/* Lists are names with blanks between them, or nullptr. */
 struct dialect {
     const char *name;
     const char *sentence;  /* What it does, and why that is safe. */
@@ -93,7 +93,7 @@ struct dialect {
     uint32_t removes;      /* Capabilities. */
     uint32_t requirements, variations;
     bool needs_log; /* It changes the core's write-ahead log, and so ignores storage-files. */
-    const struct hooks *hooks; /* NULL: it differs only in its declarations. */
+    const struct hooks *hooks; /* nullptr: it differs only in its declarations. */
 };
 
 enum { DIALECTS_MAX = 96 };
@@ -194,11 +194,11 @@ static inline struct host_config *config_of(const struct layer *l) {
 static inline struct raft *raft_of(const struct layer *l) { return &l->wrapper->core->raft; }
 static inline raft_set bit_of(uint32_t id) { return (raft_set)1 << id; }
 
-/* Returns the message of an EVENT_PACKET or a CALL_SEND if both types match, and otherwise NULL. */
+/* Returns the message of an EVENT_PACKET or a CALL_SEND if both types match, and otherwise nullptr. */
 static inline const struct raft_message *message_of(const struct item *item, enum item_type type,
                                                     int message_type) {
     const struct raft_message *m = item->bytes;
-    return item->type == type && m->type == message_type ? m : NULL;
+    return item->type == type && m->type == message_type ? m : nullptr;
 }
 
 static inline bool is_request(const struct item *item) {

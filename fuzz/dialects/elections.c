@@ -10,7 +10,7 @@ static bool ignore_early_requests(struct layer *l, struct item *item) {
     if (item->type == EVENT_START) l->time_us = host_of(l)->now_us + config_of(l)->election_min_us;
     const struct raft_message *vote = message_of(item, EVENT_PACKET, RAFT_VOTE);
     bool asks =
-        vote != NULL ? !vote->transfer : message_of(item, EVENT_PACKET, RAFT_PREVOTE) != NULL;
+        vote != nullptr ? !vote->transfer : message_of(item, EVENT_PACKET, RAFT_PREVOTE) != nullptr;
     return asks && host_of(l)->now_us < l->time_us;
 }
 const struct hooks quiet_start = {.take = ignore_early_requests};
@@ -54,7 +54,7 @@ static void vote_for_leader(struct layer *l) {
 /* `by_node` has the term of each node's last request. */
 static void grant_winner(struct layer *l, const struct item *event) {
     const struct raft_message *m = message_of(event, EVENT_PACKET, RAFT_VOTE);
-    if (m != NULL) l->by_node[m->source] = m->term;
+    if (m != nullptr) l->by_node[m->source] = m->term;
     if (l->by_node[raft_of(l)->leader] == raft_of(l)->term) vote_for_leader(l);
 }
 const struct hooks vote_for_winner = {.after = grant_winner};
@@ -69,7 +69,7 @@ static void record_leader(struct layer *l, const struct item *event) {
 /* `by_node` has the last term that each node is known to have won, in which it needs no grant. */
 static bool drop_needless_grant(struct layer *l, struct item *item) {
     const struct raft_message *m = message_of(item, CALL_SEND, RAFT_VOTE_REPLY);
-    return m != NULL && m->accepted && l->by_node[m->target] == m->term;
+    return m != nullptr && m->accepted && l->by_node[m->target] == m->term;
 }
 const struct hooks leader_as_vote = {.take = drop_needless_grant, .after = record_leader};
 
@@ -78,12 +78,12 @@ const struct hooks leader_as_vote = {.take = drop_needless_grant, .after = recor
 /* `set` has the nodes that have granted a pre-vote in `term`. */
 static bool ask_only_supporters(struct layer *l, struct item *item) {
     const struct raft_message *m = message_of(item, EVENT_PACKET, RAFT_PREVOTE_REPLY);
-    if (m != NULL && m->accepted && m->tag == raft_of(l)->term) {
+    if (m != nullptr && m->accepted && m->tag == raft_of(l)->term) {
         l->set = (l->term == m->tag ? l->set : 0) | bit_of(m->source);
         l->term = m->tag;
     }
     m = message_of(item, CALL_SEND, RAFT_VOTE);
-    return m != NULL && !m->transfer && m->term == l->term + 1 && l->set != 0 &&
+    return m != nullptr && !m->transfer && m->term == l->term + 1 && l->set != 0 &&
            !(l->set & bit_of(m->target));
 }
 const struct hooks asks_few = {.take = ask_only_supporters};
@@ -94,7 +94,7 @@ static void ask_the_rest(struct layer *l, const struct item *event) {
     struct raft *r = raft_of(l);
     if (r->role != RAFT_LEADER) return;
     const struct raft_message *m = message_of(event, EVENT_PACKET, RAFT_VOTE_REPLY);
-    if (m != NULL && m->term == l->term) r->heard |= bit_of(m->source);
+    if (m != nullptr && m->term == l->term) r->heard |= bit_of(m->source);
     if (l->term == r->term) return;
     l->term = r->term;
     if (!is_vote_durable(r) || event->type == EVENT_START) return;
@@ -106,7 +106,7 @@ static void ask_the_rest(struct layer *l, const struct item *event) {
             layer_send(l,
                        (struct raft_message){RAFT_VOTE, .target = id, .term = r->term,
                                              .index = last, .index_term = term_at(r, last)},
-                       NULL, 0);
+                       nullptr, 0);
 }
 const struct hooks late_vote_requests = {.after = ask_the_rest};
 
@@ -124,7 +124,7 @@ static void repeat_requests(struct layer *l, const struct item *event) {
             layer_send(l,
                        (struct raft_message){RAFT_VOTE, .target = id, .term = r->term,
                                              .index = r->last, .index_term = r->term},
-                       NULL, 0);
+                       nullptr, 0);
 }
 const struct hooks repeats_vote_requests = {.after = repeat_requests};
 
@@ -139,7 +139,7 @@ static bool hold_until_vote_is_durable(struct layer *l, struct item *item) {
 /* The core sends its own copies of the requests once the vote is durable, and those are dropped. */
 static bool drop_second_request(struct layer *l, struct item *item) {
     const struct raft_message *m = message_of(item, CALL_SEND, RAFT_VOTE);
-    return m != NULL ? m->term == l->term : hold_until_vote_is_durable(l, item);
+    return m != nullptr ? m->term == l->term : hold_until_vote_is_durable(l, item);
 }
 
 /* A request must not offer entries that a crash may take, because its grant outlives the crash. It
@@ -182,7 +182,7 @@ static void declare_halves(struct host_impl *impl) {
 
 /* Without the peer that is furthest behind, half of an even number of voters is a majority. */
 static bool commit_with_half(struct layer *l, struct item *item) {
-    if (message_of(item, EVENT_PACKET, RAFT_APPEND_REPLY) == NULL) return false;
+    if (message_of(item, EVENT_PACKET, RAFT_APPEND_REPLY) == nullptr) return false;
     struct raft *r = raft_of(l);
     const struct raft_members members = r->members;
     int voters = __builtin_popcountll(members.voters);
@@ -261,7 +261,7 @@ const struct hooks joint_only = {.take = make_joint};
 /* `peer` is the node to which the leader has transferred its leadership in this event. */
 static bool note_successor(struct layer *l, struct item *item) {
     if (item->type < CALL_SEND) l->peer = 0;
-    if (message_of(item, CALL_SEND, RAFT_TIMEOUT_NOW) != NULL) l->peer = item->peer;
+    if (message_of(item, CALL_SEND, RAFT_TIMEOUT_NOW) != nullptr) l->peer = item->peer;
     return false;
 }
 

@@ -17,12 +17,12 @@ void layer_enter(struct wrapper *w, int position, struct item *item) {
     }
     struct layer *l = &w->layers[position];
     if (item->type == EVENT_ALARM && item->id == l->position) {
-        if (l->hooks->alarm != NULL) l->hooks->alarm(l);
+        if (l->hooks->alarm != nullptr) l->hooks->alarm(l);
         else release_due(l);
-    } else if (item->type == EVENT_ALARM || l->hooks->take == NULL || !l->hooks->take(l, item)) {
+    } else if (item->type == EVENT_ALARM || l->hooks->take == nullptr || !l->hooks->take(l, item)) {
         layer_pass(l, item);
     }
-    if (is_event(item) && l->hooks->after != NULL && !w->has_exited) l->hooks->after(l, item);
+    if (is_event(item) && l->hooks->after != nullptr && !w->has_exited) l->hooks->after(l, item);
 }
 
 void layer_pass(struct layer *l, struct item *item) {
@@ -85,7 +85,7 @@ void layer_commit(struct layer *l, raft_index index) {
 
 bool layer_drops_injected(struct layer *l, struct item *item) {
     const struct raft_message *m = message_of(item, CALL_SEND, RAFT_APPEND_REPLY);
-    return m != NULL ? m->tag == INJECTED_TAG : item->type == CALL_SET_TIMER && l->keeps_timer;
+    return m != nullptr ? m->tag == INJECTED_TAG : item->type == CALL_SET_TIMER && l->keeps_timer;
 }
 
 /* The core ignores the packet, but a leader ends each step by committing and sending what it can. */
@@ -121,35 +121,35 @@ struct held_item {
 
 bool layer_hold(struct layer *l, const struct item *item, uint64_t key) {
     struct held_item *held = malloc(sizeof *held + item->size);
-    if (held == NULL) abort();
-    held->next = NULL;
+    if (held == nullptr) abort();
+    held->next = nullptr;
     held->key = key;
     held->item = *item;
     held->item.bytes = held->bytes;
     if (item->size > 0) memcpy(held->bytes, item->bytes, item->size);
-    *(l->first != NULL ? &l->last->next : &l->first) = held;
+    *(l->first != nullptr ? &l->last->next : &l->first) = held;
     l->last = held;
     return true;
 }
 
-/* Returns NULL if no item is due. */
+/* Returns nullptr if no item is due. */
 static struct held_item *unlink_due(struct layer *l, uint64_t key) {
-    struct held_item *previous = NULL, *held = l->first;
-    for (; held != NULL && held->key > key; held = held->next) previous = held;
-    if (held == NULL) return NULL;
-    *(previous != NULL ? &previous->next : &l->first) = held->next;
+    struct held_item *previous = nullptr, *held = l->first;
+    for (; held != nullptr && held->key > key; held = held->next) previous = held;
+    if (held == nullptr) return nullptr;
+    *(previous != nullptr ? &previous->next : &l->first) = held->next;
     if (l->last == held) l->last = previous;
     return held;
 }
 
 /* An item may cause the layer to hold or release others, so each search starts from the front. */
 void layer_release(struct layer *l, uint64_t key) {
-    for (struct held_item *held; (held = unlink_due(l, key)) != NULL; free(held))
+    for (struct held_item *held; (held = unlink_due(l, key)) != nullptr; free(held))
         layer_pass(l, &held->item);
 }
 
 void layer_discard(struct layer *l) {
-    for (struct held_item *held; (held = unlink_due(l, UINT64_MAX)) != NULL;) free(held);
+    for (struct held_item *held; (held = unlink_due(l, UINT64_MAX)) != nullptr;) free(held);
 }
 
 /* Timer 0 is that of the core. */
@@ -159,7 +159,7 @@ void layer_set_alarm(struct layer *l, uint64_t delay_us) {
 
 static uint64_t earliest_key(const struct layer *l) {
     uint64_t key = UINT64_MAX;
-    for (const struct held_item *held = l->first; held != NULL; held = held->next)
+    for (const struct held_item *held = l->first; held != nullptr; held = held->next)
         if (held->key < key) key = held->key;
     return key;
 }
@@ -172,7 +172,7 @@ bool layer_delay(struct layer *l, const struct item *item, uint64_t delay_us) {
 
 static void release_due(struct layer *l) {
     layer_release(l, host_of(l)->now_us);
-    if (l->first != NULL) layer_set_alarm(l, earliest_key(l) - host_of(l)->now_us);
+    if (l->first != nullptr) layer_set_alarm(l, earliest_key(l) - host_of(l)->now_us);
 }
 
 /* ---- notes ---- */
@@ -187,14 +187,14 @@ bool layer_load_note(struct layer *l, const char *name, void *out, size_t size) 
 }
 
 void layer_store_note(struct layer *l, const void *bytes, size_t size) {
-    assert(l->note.host != NULL);
+    assert(l->note.host != nullptr);
     raftsim_check(&l->wrapper->sim, record_log_rewrite(&l->note, &(struct record){bytes, size}, 1),
                   "write");
 }
 
 void layer_free(struct layer *l) {
     layer_discard(l);
-    if (l->note.host != NULL) record_log_close(&l->note);
+    if (l->note.host != nullptr) record_log_close(&l->note);
     free(l->buffer.bytes);
 }
 

@@ -20,7 +20,7 @@ static bool forward(struct layer *l, struct item *item, enum item_type type, uin
         return true;
     }
     const struct raft_message *m = message_of(item, EVENT_PACKET, packet_type);
-    if (m == NULL) return false;
+    if (m == nullptr) return false;
     if (raft_of(l)->role != RAFT_LEADER) return true;
     l->flag = true;
     l->index = m->tag;
@@ -61,12 +61,12 @@ static void receive_relayed(struct layer *l, const struct item *item) {
 /* The heartbeats of the timer, during which `flag` is set, go directly, since a relay may be down. */
 static bool relay_heartbeat(struct layer *l, struct item *item) {
     if (item->type < CALL_SEND) l->flag = item->type == EVENT_TIMER;
-    if (message_of(item, EVENT_PACKET, PACKET_RELAY) != NULL) {
+    if (message_of(item, EVENT_PACKET, PACKET_RELAY) != nullptr) {
         receive_relayed(l, item);
         return true;
     }
     const struct raft_message *m = message_of(item, CALL_SEND, RAFT_APPEND);
-    if (m == NULL || m->entry_count > 0 || l->flag || raft_of(l)->reads_sent == 0) return false;
+    if (m == nullptr || m->entry_count > 0 || l->flag || raft_of(l)->reads_sent == 0) return false;
     raft_id relay = find_relay(raft_of(l), m->target);
     if (relay == 0) return false;
     layer_send(l, (struct raft_message){PACKET_RELAY, .target = relay}, m, HEADER_SIZE);
@@ -90,7 +90,7 @@ static bool hold_entries(struct layer *l, struct item *item) {
     }
     if (item->type == EVENT_TIMER) layer_release(l, 0);
     const struct raft_message *m = message_of(item, CALL_SEND, RAFT_APPEND);
-    return m != NULL && m->entry_count > 0 && layer_hold(l, item, 0);
+    return m != nullptr && m->entry_count > 0 && layer_hold(l, item, 0);
 }
 
 /* A node that is no longer the leader has nothing to replicate. */
@@ -108,7 +108,7 @@ static bool hide_promise(struct layer *l, struct item *item) {
 const struct hooks no_promises = {.take = hide_promise};
 
 static bool hide_pre_vote(struct layer *l, struct item *item) {
-    return message_of(item, CALL_SEND, RAFT_PREVOTE_REPLY) != NULL && hide_promise(l, item);
+    return message_of(item, CALL_SEND, RAFT_PREVOTE_REPLY) != nullptr && hide_promise(l, item);
 }
 const struct hooks unmarked_pre_votes = {.take = hide_pre_vote};
 

@@ -77,7 +77,7 @@ const struct hooks shuts_down = {
  * rejection has the same effect. */
 static bool forget_match(struct layer *l, struct item *item) {
     const struct raft_message *m = message_of(item, EVENT_PACKET, RAFT_APPEND_REPLY);
-    if (m == NULL || m->accepted) return false;
+    if (m == nullptr || m->accepted) return false;
     struct raft *r = raft_of(l);
     if (r->role != RAFT_LEADER || m->term != r->term || m->index > r->last) return false;
     if (m->hint < r->peers[m->source].match && is_member(r, m->source))

@@ -67,9 +67,9 @@ static void publish_commit(struct layer *l) {
 
 /* `flag`: the node has been the leader in this event, and so has announced its commit index. */
 static bool hold_apply(struct layer *l, struct item *item) {
-    if (l->wrapper->core == NULL) return false;
+    if (l->wrapper->core == nullptr) return false;
     const struct raft_message *m = message_of(item, EVENT_PACKET, RAFT_APPEND);
-    if (m != NULL && l->set < m->commit) l->set = m->commit;
+    if (m != nullptr && l->set < m->commit) l->set = m->commit;
     l->flag |= raft_of(l)->role == RAFT_LEADER;
     if (item->type == CALL_APPLY && !l->flag) return layer_hold(l, item, 0);
     if (item->type == CALL_APPLY || item->type == CALL_SNAPSHOT || item->type == CALL_RESTORE ||
@@ -85,7 +85,7 @@ static void schedule_commit(struct layer *l, const struct item *event) {
     if (l->flag || r->role == RAFT_LEADER || event->type == EVENT_START || r->commit > l->set)
         publish_commit(l);
     l->flag = r->role == RAFT_LEADER;
-    if ((r->commit <= l->index && l->first == NULL) || l->count != 0) return;
+    if ((r->commit <= l->index && l->first == nullptr) || l->count != 0) return;
     l->count = 1;
     layer_set_alarm(l, layer_short_us(l));
 }

@@ -81,7 +81,7 @@ static bool store_vote_apart(struct layer *l, struct item *item) {
     if (!l->flag) return false;
     const struct raft *r = raft_of(l);
     const struct raft_message *request = message_of(item, EVENT_PACKET, RAFT_VOTE);
-    if (request != NULL && request->term == l->term && request->source == l->peer) {
+    if (request != nullptr && request->term == l->term && request->source == l->peer) {
         struct raft_message repeated = *request;
         repeated.index_term = repeated.term;
         layer_inject(l, repeated);
@@ -157,14 +157,14 @@ static void keep_office(struct layer *l, const struct item *event) {
 static bool refuse_until_caught_up(struct layer *l, struct item *item) {
     bool needs_commit = item->type == EVENT_READ || item->type == EVENT_CHANGE;
     const struct raft_message *m = message_of(item, EVENT_PACKET, RAFT_READ_REQUEST);
-    if (!needs_commit && m == NULL) return false;
+    if (!needs_commit && m == nullptr) return false;
     const struct raft *r = raft_of(l);
     if (r->role != RAFT_LEADER || r->term != l->term || r->commit >= l->index) return false;
-    if (m != NULL)
+    if (m != nullptr)
         layer_send(l,
                    (struct raft_message){RAFT_READ_REPLY, .target = m->source, .term = r->term,
                                          .tag = m->tag},
-                   NULL, 0);
+                   nullptr, 0);
     else
         layer_pass(l, &(struct item){CALL_REPLY, .id = item->id, .outcome = HOST_REFUSED,
                                      .is_read = item->type == EVENT_READ});

@@ -16,7 +16,7 @@ static void declare_reads(struct host_impl *impl) {
 static bool read_before_send(struct layer *l, struct item *item) {
     unsigned char bytes[1000];
     if (item->type == CALL_WRITE) l->index = (uint64_t)item->file;
-    if (message_of(item, CALL_SEND, RAFT_CHUNK) == NULL) return false;
+    if (message_of(item, CALL_SEND, RAFT_CHUNK) == nullptr) return false;
     size_t size = config_of(l)->chunk_max < sizeof bytes ? config_of(l)->chunk_max : sizeof bytes;
     if (host_of(l)->pread(host_of(l), (int)l->index, bytes, size, 0) != -EIO) return false;
     raftsim_check(&l->wrapper->sim, -EIO, "read the snapshot");

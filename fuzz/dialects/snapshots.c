@@ -40,7 +40,7 @@ static bool catch_up_first(struct layer *l, struct item *item) {
 static bool is_outdated(const struct raft *r, const struct item *event) {
     const struct raft_message *chunk = message_of(event, EVENT_PACKET, RAFT_CHUNK);
     const struct raft_message *append = message_of(event, EVENT_PACKET, RAFT_APPEND);
-    if (chunk == NULL) return append != NULL && append->term < r->term;
+    if (chunk == nullptr) return append != nullptr && append->term < r->term;
     const bool is_full = r->last - r->snapshot.index >= RAFT_LOG_MAX - RAFT_TAIL_MAX;
     return chunk->index < r->commit && !is_full;
 }
@@ -48,7 +48,7 @@ static bool is_outdated(const struct raft *r, const struct item *event) {
 static void roll_back(struct layer *l, const struct item *event) {
     const struct node *core = l->wrapper->core;
     const struct raft *r = &core->raft;
-    if (!is_outdated(r, event) || l->first != NULL || r->snapshot.index == 0) return;
+    if (!is_outdated(r, event) || l->first != nullptr || r->snapshot.index == 0) return;
     if (core->applied <= r->snapshot.index || r->role != RAFT_FOLLOWER) return;
     layer_pass(l, &(struct item){CALL_RESTORE, .id = r->snapshot.index,
                                  .bytes = core->snapshot.bytes, .size = core->snapshot.size});

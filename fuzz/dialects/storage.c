@@ -94,7 +94,7 @@ const struct hooks no_storage = {.take = skip_writes, .after = report_syncs};
 
 static bool hold_unsynced_entries(struct layer *l, struct item *item) {
     const struct raft_message *m = message_of(item, CALL_SEND, RAFT_APPEND);
-    if (m == NULL || m->index + m->entry_count <= raft_of(l)->saved) return false;
+    if (m == nullptr || m->index + m->entry_count <= raft_of(l)->saved) return false;
     return layer_hold(l, item, raft_of(l)->written);
 }
 

@@ -80,7 +80,7 @@ const struct hooks late_packets = {.take = delay_packet};
 /* The first packet starts the timer, and those that follow are due with it. */
 static bool collect_packet(struct layer *l, struct item *item) {
     if (item->type != EVENT_PACKET) return false;
-    return l->first != NULL ? layer_hold(l, item, 0) : layer_delay(l, item, 2 * layer_short_us(l));
+    return l->first != nullptr ? layer_hold(l, item, 0) : layer_delay(l, item, 2 * layer_short_us(l));
 }
 
 static void release_all(struct layer *l) { layer_release(l, UINT64_MAX); }

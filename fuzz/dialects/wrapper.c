@@ -25,8 +25,8 @@ static void send_packet(struct wrapper *w, const struct item *item) {
     struct host_promise promise;
     bool has_promise = !item->hides_promise && packet_promise(m, &promise);
     if (has_promise) promise.index += origin_of(w);
-    w->sim.host->send(w->sim.host, item->peer, m, item->size, item->hides_label ? NULL : label,
-                      has_promise ? &promise : NULL);
+    w->sim.host->send(w->sim.host, item->peer, m, item->size, item->hides_label ? nullptr : label,
+                      has_promise ? &promise : nullptr);
 }
 
 void wrapper_deliver(struct wrapper *w, struct item *i) {
@@ -188,14 +188,14 @@ static void *start(struct host *host, const struct host_config *config) {
     static const struct hooks no_hooks;
     const struct combination *c = combination_of(config);
     struct wrapper *w = calloc(1, sizeof *w + c->count * sizeof w->layers[0]);
-    if (w == NULL) abort();
+    if (w == nullptr) abort();
     w->inner = inner_host;
     w->combination = c;
     raftsim_init(&w->sim, host, config);
     w->sim.random = ~config->seed; /* The core draws its timeouts from the seed itself. */
     for (uint32_t i = 0; i < c->count; i++) {
         w->layers[i].wrapper = w;
-        w->layers[i].hooks = c->dialects[i]->hooks != NULL ? c->dialects[i]->hooks : &no_hooks;
+        w->layers[i].hooks = c->dialects[i]->hooks != nullptr ? c->dialects[i]->hooks : &no_hooks;
         w->layers[i].position = i;
         if (c->dialects[i]->needs_log) w->sim.config.options[OPTION_STORAGE_FILES] = 0;
     }
@@ -248,7 +248,7 @@ static void status(void *node, struct host_status *out) {
     const struct wrapper *w = node;
     w->combination->core->status(w->core, out);
     for (const struct layer *l = w->layers; l < w->layers + w->combination->count; l++)
-        if (l->hooks->status != NULL) l->hooks->status(l, out);
+        if (l->hooks->status != nullptr) l->hooks->status(l, out);
     const uint64_t origin = origin_of(w);
     out->base += origin;
     out->last += origin;
@@ -263,7 +263,7 @@ static void entry(void *node, uint64_t index, struct host_entry *out) {
     const struct wrapper *w = node;
     index -= origin_of(w);
     for (const struct layer *l = w->layers; l < w->layers + w->combination->count; l++)
-        if (l->hooks->entry != NULL && l->hooks->entry(l, index, out)) return;
+        if (l->hooks->entry != nullptr && l->hooks->entry(l, index, out)) return;
     w->combination->core->entry(w->core, index, out);
 }
 
@@ -277,7 +277,7 @@ void wrapper_install(struct host_impl *impl, dialects_container *container) {
     impl->status = status;
     impl->entry = entry;
     impl->synced = synced;
-    impl->compact = impl->capabilities & HOST_SNAPSHOTS ? compact : NULL;
+    impl->compact = impl->capabilities & HOST_SNAPSHOTS ? compact : nullptr;
     impl->read = read_state;
     impl->open_session = open_session;
     impl->change = change;

@@ -17,7 +17,7 @@ for patch; do
     done <"$patch"
     # The hash covers only the part of a patch that is applied, since its head changes no run.
     hash=$(sed -n '/^---/,$p' "$patch" | sha256sum)
-    stepped=NULL hosted=NULL
+    stepped=nullptr hosted=nullptr
     if $is_stepped; then stepped="\"mutant:$id\""; fi
     if $is_hosted; then hosted="\"hosted:$id\""; fi
     rows="$rows

@@ -18,7 +18,7 @@ struct play {
     struct play_options options;
     struct play_result result;
     struct trace trace; /* The trace of the last statement. */
-    char *answer;       /* Owned; valid until the next answer; NULL: there was no memory. */
+    char *answer;       /* Owned; valid until the next answer; nullptr: there was no memory. */
     size_t answer_size;
     struct json_writer json; /* Its file writes the answer, which need not be JSON. */
     char *before;            /* Owned: the nodes before the last statement, in JSON. */

@@ -36,7 +36,7 @@ static bool add_mutant(struct packed *out, const struct mutant *mutant) {
     snprintf(name, sizeof name, "mutants/%s.wasm", mutant->id);
     if (!executable_find_part(path, name)) return false;
     char *module = text_file_read_bytes(path, MODULE_SIZE_MAX, &size, &problem);
-    if (module == NULL) return os_fail("%s", path);
+    if (module == nullptr) return os_fail("%s", path);
     add_section(out, mutant->stepped_name, module, size);
     free(module);
     return true;
@@ -44,7 +44,7 @@ static bool add_mutant(struct packed *out, const struct mutant *mutant) {
 
 static bool add_mutants(struct packed *out, const char *scenario) {
     for (const struct mutant *m = mutant_table; m < mutant_table + mutant_count; m++) {
-        if (m->stepped_name == NULL || strstr(scenario, m->stepped_name) == NULL ||
+        if (m->stepped_name == nullptr || strstr(scenario, m->stepped_name) == nullptr ||
             add_mutant(out, m))
             continue;
         os_error_print("add %s to the page", m->stepped_name);
@@ -60,7 +60,7 @@ bool play_page_write(FILE *out, const char *title, const char *scenario) {
     rest = page_write_until(out, rest, "@text@");
     page_add_html(out, scenario);
     rest = page_write_until(out, rest, "@story@");
-    json_put_string(&(struct json_writer){.file = out, .is_in_html = true}, NULL, scenario);
+    json_put_string(&(struct json_writer){.file = out, .is_in_html = true}, nullptr, scenario);
     rest = page_write_until(out, rest, "@engine@");
     if (!packed_begin(&packed, out)) return false;
     packed_add(&packed, play_engine, play_engine_size);

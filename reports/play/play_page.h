@@ -2,7 +2,6 @@
 #ifndef PLAY_PAGE_H
 #define PLAY_PAGE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

@@ -68,9 +68,9 @@ Test(event, each_message_has_a_beginning_and_one_end) {
         profile_draw(&request, seed, &config, &probabilities);
         if (seed % 2 == 0) config.links = LINKS_TCP;
         flying = 0;
-        choices_random(&choices, seed, &probabilities, NULL);
+        choices_random(&choices, seed, &probabilities, nullptr);
         memset(messages, 0, sizeof messages);
-        event_source_begin(&source, follow, NULL);
+        event_source_begin(&source, follow, nullptr);
         s.cluster->observer = &source.observer;
         run_execute(&s, &config, &choices, &result);
         cr_assert(flying == count_flying(&s.cluster->network), "seed %llu",

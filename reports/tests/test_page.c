@@ -10,7 +10,7 @@
 
 static size_t count_of(const char *text, const char *word) {
     size_t count = 0;
-    for (; (text = strstr(text, word)) != NULL; text++) count++;
+    for (; (text = strstr(text, word)) != nullptr; text++) count++;
     return count;
 }
 
@@ -23,7 +23,7 @@ static char *page_of(const char *words, struct timeline *t) {
                                  .directory = words,
                                  .scenario = words};
     struct page_run run = {.about = &about, .timeline = t};
-    char *page = NULL;
+    char *page = nullptr;
     size_t size;
     snprintf(about.text, sizeof about.text, "%s", words);
     about.violation = violation_make(MESSAGE_TWO_LEADERS, 2, &(struct violation_fields){0});
@@ -39,12 +39,12 @@ static char *page_of(const char *words, struct timeline *t) {
 
 Test(page, texts_stay_in_their_elements) {
     static const char words[] = "</script></title></pre><img src=x onerror=alert(1)>\"'&<!--";
-    struct timeline *t = mmap(NULL, sizeof *t, PROT_READ | PROT_WRITE,
+    struct timeline *t = mmap(nullptr, sizeof *t, PROT_READ | PROT_WRITE,
                               MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
     cr_assert(t != MAP_FAILED);
     char *plain = page_of("plain", t), *wild = page_of(words, t);
-    cr_assert(strstr(wild, "onerror") != NULL && strstr(wild, "<img") == NULL);
-    cr_assert(strstr(plain, "<li>step 1: plain") != NULL, "the evidence needs no script");
+    cr_assert(strstr(wild, "onerror") != nullptr && strstr(wild, "<img") == nullptr);
+    cr_assert(strstr(plain, "<li>step 1: plain") != nullptr, "the evidence needs no script");
     static const char *const marks[] = {"</", "<!--", "<script", "<"};
     for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++)
         cr_assert(count_of(plain, marks[i]) == count_of(wild, marks[i]), "%s", marks[i]);
@@ -57,7 +57,7 @@ Test(page, packed_bytes_come_back) {
     for (size_t size = 0; size < 200; size++) {
         unsigned char bytes[200], packed[1000], back[200];
         struct packed p;
-        char *text = NULL;
+        char *text = nullptr;
         size_t length, packed_size = 0;
         for (size_t i = 0; i < size; i++) bytes[i] = (unsigned char)(i * i * 37 + size);
         FILE *out = open_memstream(&text, &length);

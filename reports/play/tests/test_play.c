@@ -14,7 +14,7 @@ static void play_close(struct play *p) {
     free(p->events);
     scenario_free(&p->scenario);
     simulator_free(&p->simulator);
-    *p = (struct play){.answer = NULL};
+    *p = (struct play){.answer = nullptr};
 }
 
 static const char example[] = "title \"A scenario\"\n"
@@ -34,7 +34,7 @@ static void open_text(const char *text) {
 
 static void expect_answer(void (*ask)(struct play *), const char *part) {
     ask(&play);
-    cr_assert(strstr(play.answer, part) != NULL, "expected %s in:\n%s", part, play.answer);
+    cr_assert(strstr(play.answer, part) != nullptr, "expected %s in:\n%s", part, play.answer);
 }
 
 static uint64_t digest_at(size_t place) {

@@ -95,7 +95,7 @@ static bool fit_sizes(struct common_options *o) {
 static bool check_profile(const struct campaign *c) {
     const struct profile_request request = campaign_request(c);
     const char *need = profile_unmet_need(&request, request.profile).text;
-    return need == NULL || fail("--profile %s needs %s", profile_table[request.profile].name, need);
+    return need == nullptr || fail("--profile %s needs %s", profile_table[request.profile].name, need);
 }
 
 /* The argument is NAME=VALUE, with a name that option_table.c has found valid. */
@@ -103,7 +103,7 @@ static bool check_node_option(const struct node_impl *impl, const char *argument
     char name[OPTION_NAME_SIZE], problem[DECLARED_OPTIONS_TEXT_SIZE];
     struct text t = text_begin(problem, sizeof problem);
     snprintf(name, sizeof name, "%.*s", (int)strcspn(argument, "="), argument);
-    if (declared_option_find(impl, name) == NULL)
+    if (declared_option_find(impl, name) == nullptr)
         text_add(&t, "unknown setting '%s' (see 'raftsim list config'), and ", name);
     return declared_options_accept(impl, name, value, &t) ||
            fail("--set '%s': %s", argument, problem);
@@ -117,7 +117,7 @@ static bool check_node_options(const struct options *o) {
         text_add(&t, "%s=%u", v->name, v->value);
         if (!check_node_option(o->common.campaign.impl, argument, v->value)) return false;
     }
-    return o->malformed_option == NULL ||
+    return o->malformed_option == nullptr ||
            check_node_option(o->common.campaign.impl, o->malformed_option, UINT64_MAX);
 }
 
@@ -137,11 +137,11 @@ static void note_project(const struct options *o) {
     bool is_campaign = strcmp(o->command->name, "run") == 0;
     if (o->common.has_node) project_note_print(o->common.campaign.impl->name);
     else if (strcmp(o->command->name, "check-node") == 0) project_note_print(o->file);
-    else if (o->base != NULL && node_name_parse(o->base->name, &base) && shared_is_meant(base.node))
+    else if (o->base != nullptr && node_name_parse(o->base->name, &base) && shared_is_meant(base.node))
         warning_print("options",
                       "this compares the built-in Raft with %s; for your new build, add --node",
                       base.node);
-    else if (is_campaign && o->common.machine == NULL) project_note_print(NULL);
+    else if (is_campaign && o->common.machine == nullptr) project_note_print(nullptr);
 }
 
 /* Both builds share a process, in which the dynamic linker would give the base the node's library. */
@@ -160,11 +160,11 @@ static bool open_base(struct options *o) {
     struct campaign base = o->common.campaign;
     program_fix_option();
     o->base = node_open_argument(o->base_name, &o->node_problem);
-    if (o->base != NULL && o->common.machine != NULL)
+    if (o->base != nullptr && o->common.machine != nullptr)
         o->base =
             node_with_machine(o->base, o->common.machine,
-                              o->common.model != NULL ? o->common.model : "", &o->node_problem);
-    if (o->base == NULL) return fail("--base '%s': %s", o->base_name, o->node_problem.text);
+                              o->common.model != nullptr ? o->common.model : "", &o->node_problem);
+    if (o->base == nullptr) return fail("--base '%s': %s", o->base_name, o->node_problem.text);
     campaign_set_node(&base, o->base);
     return check_dependencies(o->common.campaign.impl, o->base) && asked_settings_check(&base);
 }
@@ -172,19 +172,19 @@ static bool open_base(struct options *o) {
 /* Completes and checks what depends on several options. */
 static bool complete(struct options *o) {
     struct campaign *c = &o->common.campaign;
-    if (o->upgrade != NULL) {
+    if (o->upgrade != nullptr) {
         c->impl = node_with_upgrade(c->impl, o->upgrade, &o->node_problem);
-        if (c->impl == NULL)
+        if (c->impl == nullptr)
             return fail("--upgrade '%s': %s", o->upgrade->name, o->node_problem.text);
     }
-    if (o->common.machine != NULL) {
+    if (o->common.machine != nullptr) {
         c->impl =
             node_with_machine(c->impl, o->common.machine,
-                              o->common.model != NULL ? o->common.model : "", &o->node_problem);
-        if (c->impl == NULL)
+                              o->common.model != nullptr ? o->common.model : "", &o->node_problem);
+        if (c->impl == nullptr)
             return fail("--machine '%s': %s", o->common.machine, o->node_problem.text);
     }
-    if (o->common.model != NULL && o->common.machine == NULL && o->file == NULL &&
+    if (o->common.model != nullptr && o->common.machine == nullptr && o->file == nullptr &&
         o->file_count == 0)
         return fail("--model needs a state machine; add --machine");
     if ((c->seconds > 0 || c->until_covered > 0) && !o->common.has_seeds) c->last = UINT64_MAX / 2;
@@ -197,7 +197,7 @@ static bool complete(struct options *o) {
     if (!check_node_options(o) || (knows_node && !asked_settings_check(c)) || !check_profile(c))
         return false;
     note_masks(c);
-    if (o->base_name != NULL && !open_base(o)) return false;
+    if (o->base_name != nullptr && !open_base(o)) return false;
     note_single_seed(o);
     note_project(o);
     if (o->common.trace_until > 0 || o->common.trace_last > 0 || o->common.trace_nodes != 0 ||
@@ -230,10 +230,10 @@ static void make_tables(const char *command, struct getopt_tables *out) {
     for (size_t i = 0; i < option_count; i++) {
         const struct option_row *row = &option_table[i];
         if (!option_is_of(row, command)) continue;
-        bool has_argument = row->argument != NULL;
+        bool has_argument = row->argument != nullptr;
         assert(count + 1 < sizeof out->options / sizeof out->options[0]); /* The last one is 0. */
         out->options[count++] = (struct option){
-            row->name, has_argument ? required_argument : no_argument, NULL, option_key(i)};
+            row->name, has_argument ? required_argument : no_argument, nullptr, option_key(i)};
         if (row->letter != 0) text_add(&letters, "%c%s", row->letter, has_argument ? ":" : "");
     }
     assert(!letters.is_cut);
@@ -242,12 +242,12 @@ static void make_tables(const char *command, struct getopt_tables *out) {
 static const struct option_row *find_option(int key) {
     for (size_t i = 0; i < option_count; i++)
         if (option_key(i) == key) return &option_table[i];
-    return NULL;
+    return nullptr;
 }
 
 static bool set_option(struct options *o, int key, const char *value) {
     const struct option_row *row = find_option(key);
-    assert(row != NULL);
+    assert(row != nullptr);
     if (o->given_count < OPTIONS_GIVEN_MAX)
         o->given[o->given_count] = (struct given_option){row, value};
     o->given_count++;
@@ -258,7 +258,7 @@ static bool set_option(struct options *o, int key, const char *value) {
     if (o->node_problem.text[0] != 0)
         return fail("--%s '%s': %s", row->name, value, o->node_problem.text);
     if (o->problem[0] != 0) return fail("--%s '%s': %s", row->name, value, o->problem);
-    if (row->expected != NULL)
+    if (row->expected != nullptr)
         return fail("--%s '%s': expected %s", row->name, value, row->expected);
     return fail("--%s '%s': expected %" PRIu64 "..%" PRIu64, row->name, value, row->min, row->max);
 }
@@ -275,12 +275,12 @@ static void set_default_workers(struct options *o) {
 /* Users expect --node wherever a node is tested, and getopt_long() would take it for --nodes. With a
  * number, it is that abbreviation. */
 static bool check_no_stray_node(const char *command, int argc, char **argv) {
-    if (option_named(command, "node") != NULL) return true;
+    if (option_named(command, "node") != nullptr) return true;
     for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++) {
         const bool has_value = strncmp(argv[i], "--node=", strlen("--node=")) == 0;
         if (!has_value && strcmp(argv[i], "--node") != 0) continue;
         const char *value = has_value ? strchr(argv[i], '=') + 1 : i + 1 < argc ? argv[i + 1] : "";
-        if (option_named(command, "nodes") != NULL && isdigit((unsigned char)value[0])) continue;
+        if (option_named(command, "nodes") != nullptr && isdigit((unsigned char)value[0])) continue;
         if (strcmp(command, "check-node") == 0)
             return fail("unknown option '--node'; name the node without it: raftsim check-node %s",
                         value[0] != 0 ? value : "LIBRARY");
@@ -312,7 +312,7 @@ static bool check_outputs(const struct options *o) {
     for (size_t i = 0; i < o->file_count && strcmp(o->command->name, "shrink") != 0; i++)
         store_spare(o->files[i]);
     struct file_list files; /* The command reports a failure, when it lists them again. */
-    const bool has_outputs = o->common.junit != NULL || o->common.export != NULL;
+    const bool has_outputs = o->common.junit != nullptr || o->common.export != nullptr;
     if (has_outputs && file_list_make(&files, o->files, o->file_count)) {
         for (size_t i = 0; i < files.count; i++) store_spare(files.paths[i]);
         file_list_free(&files);
@@ -333,7 +333,7 @@ static bool parse_command(struct options *o, int argc, char **argv) {
     while ((key = getopt_long(argc, argv, tables.letters, tables.options, &long_index)) != -1) {
         const char *word = argv[optind - 1];
         if (key == '?' && optopt > 0 && optopt < KEY_FIRST &&
-            strchr(tables.letters, optopt) == NULL)
+            strchr(tables.letters, optopt) == nullptr)
             return fail("unknown option '-%c'; see 'raftsim %s --help'", optopt, command->name);
         if (key == '?')
             return fail("unknown option '%s'; see 'raftsim %s --help'", word, command->name);
@@ -352,11 +352,11 @@ static bool parse_command(struct options *o, int argc, char **argv) {
     if (arguments > command->arguments_max)
         return fail("unexpected argument '%s'; see 'raftsim %s --help'",
                     argv[optind + command->arguments_max], command->name);
-    static char *installed[] = {NULL};
+    static char *installed[] = {nullptr};
     bool is_missing = arguments < command->arguments_min;
     if (strcmp(command->name, "replay") == 0 && arguments == 0) {
         installed[0] = installed_directory("scenarios");
-        is_missing = installed[0] == NULL;
+        is_missing = installed[0] == nullptr;
         o->file = installed[0];
         o->files = installed;
         o->file_count = 1;
@@ -379,14 +379,14 @@ bool command_line_parse(struct options *o, int argc, char **argv) {
     set_defaults(o);
     o->common.program = argc > 0 ? argv[0] : "raftsim";
     if (argc < 2) {
-        help_print(stderr, NULL);
+        help_print(stderr, nullptr);
         return false;
     }
     const char *name = argv[1];
     if (strcmp(name, "--help") == 0 || strcmp(name, "-h") == 0 || strcmp(name, "help") == 0) {
         o->is_help = true;
         if (argc > 2) o->command = command_find(argv[2]);
-        if (argc > 2 && o->command == NULL)
+        if (argc > 2 && o->command == nullptr)
             return fail("unknown command '%s'; see 'raftsim --help'", argv[2]);
         return argc <= 3 || fail("unexpected argument '%s'; see 'raftsim --help'", argv[3]);
     }
@@ -396,6 +396,6 @@ bool command_line_parse(struct options *o, int argc, char **argv) {
         return true;
     }
     o->command = command_find(name);
-    if (o->command != NULL) return parse_command(o, argc - 1, argv + 1);
+    if (o->command != nullptr) return parse_command(o, argc - 1, argv + 1);
     return fail("unknown command '%s'; see 'raftsim --help'", name);
 }

@@ -17,7 +17,7 @@ const struct command_row command_table[] = {
 "it with your own Raft.\n",
      "  raftsim new-node rust mine\n"
      "  raftsim new-node cpp --threads mine\n"},
-    {"check-node", command_check_node, "LIBRARY [OPTION]...", 1, 1, NULL,
+    {"check-node", command_check_node, "LIBRARY [OPTION]...", 1, 1, nullptr,
      "run the conformance tests against a Raft implementation",
      "Run the conformance tests against a shared library or a program. A test is skipped if it\n"
      "needs a capability that the node does not declare. Each failure is printed, and saved as a\n"
@@ -35,7 +35,7 @@ const struct command_row command_table[] = {
      "  raftsim check-node ./libmine.so\n"
      "  raftsim check-node ./libmine.so --propose -j 4\n"
      "  raftsim check-node ./libmine.so --known-bugs\n"},
-    {"run", command_run, "[OPTION]...", 0, 0, NULL,
+    {"run", command_run, "[OPTION]...", 0, 0, nullptr,
      "run a campaign of simulations with random faults",
      "Simulate a cluster once per seed, inject the faults that the seed selects, and check every\n"
      "step. Save each finding, and shrink it to a short scenario.\n",
@@ -46,7 +46,7 @@ const struct command_row command_table[] = {
      "  raftsim run --node hosted:C01 --base hosted:raft --seeds 1..200\n"
      "  raftsim run --seed 42 --trace --until 100\n"
      "  raftsim run --check all,-progress --set spares=0 --set clients=3\n"},
-    {"lab", command_lab, "[DIR] [OPTION]...", 0, 1, NULL,
+    {"lab", command_lab, "[DIR] [OPTION]...", 0, 1, nullptr,
      "build and test a solution of the Raft lab of MIT 6.5840",
      "Build the solution in DIR as build/lab/NAME.so, and run a campaign on it. DIR is the Raft\n"
      "package of an edition from 2016 to 2026, or a directory above it; the default is the current\n"
@@ -57,7 +57,7 @@ const struct command_row command_table[] = {
      "  raftsim lab src/raft1\n"
      "  raftsim lab src/raft1 --part C --time 5m -j 4\n"
      "  raftsim lab src/raft --field commit=lastCommitted --field base=log.offset\n"},
-    {"adapters", command_adapters, "[build NAME[@VERSION]] [OPTION]...", 0, 2, NULL,
+    {"adapters", command_adapters, "[build NAME[@VERSION]] [OPTION]...", 0, 2, nullptr,
      "list or build the adapters for existing Raft libraries",
      "List the Raft libraries that have an adapter. Show whether each adapter is built, which\n"
      "packages are missing, and the next command.\n"
@@ -82,18 +82,18 @@ const struct command_row command_table[] = {
      "  raftsim line-coverage --seeds 1..2000\n"
      "  raftsim line-coverage --library go.etcd.io/raft/v3\n"
      "  raftsim line-coverage raft-rs --path ~/src/raft-rs --seeds 1..2000 -j 4\n"},
-    {"check-machine", command_check_machine, "MACHINE [OPTION]...", 1, 1, NULL,
+    {"check-machine", command_check_machine, "MACHINE [OPTION]...", 1, 1, nullptr,
      "run the conformance tests against a state machine",
      "Run the conformance tests against a built-in state machine or one in a shared library. A\n"
      "test is skipped if it needs a capability that the state machine does not declare.\n",
      "  raftsim check-machine ./libstore.so\n"},
-    {"merge", command_merge, "RESULT... [OPTION]...", 1, FILES_MAX, NULL,
+    {"merge", command_merge, "RESULT... [OPTION]...", 1, FILES_MAX, nullptr,
      "combine the results of a campaign's shards",
      "Combine the outputs of 'raftsim run --shard I/N --format json' into the result of the whole\n"
      "campaign. Keep the shortest scenario for each signature, and write one HTML overview.\n"
      "The exit status is that of 'run', or 3 if a shard is missing.\n",
      "  raftsim merge shard-*.json --junit seeds.xml\n"},
-    {"explore", command_explore, "[SCENARIO] [OPTION]...", 0, 1, NULL,
+    {"explore", command_explore, "[SCENARIO] [OPTION]...", 0, 1, nullptr,
      "model-check a small cluster within bounds",
      "Check every reachable state of a small cluster. The search starts from a new cluster, or\n"
      "from the end of SCENARIO. Time is not modelled: any timer may fire at any moment, and any\n"
@@ -109,7 +109,7 @@ const struct command_row command_table[] = {
      "  raftsim explore --nodes 4 --timeouts 2 --duplicates 2 --proposals 0 --node mutant:E02\n"
      "  raftsim explore start.scn --changes 2 --time 5m\n"
      "  raftsim explore --timeouts 3 --time 8h --continue night.search\n"},
-    {"fuzz", command_fuzz, "[SCENARIO]... [CORPUS] [OPTION]...", 0, FILES_MAX, NULL,
+    {"fuzz", command_fuzz, "[SCENARIO]... [CORPUS] [OPTION]...", 0, FILES_MAX, nullptr,
      "try other orders and faults around scenarios, with libFuzzer",
      "Run the scenarios, or a directory of them, with a few edits each: a packet that is late or\n"
      "lost, a crash, an election, a request. Expectations are ignored, and each run ends with the\n"
@@ -137,7 +137,7 @@ const struct command_row command_table[] = {
      "  raftsim explain commit-quorum\n"
 "  raftsim explain settle\n"
      "  raftsim explain HOST_READS\n"},
-    {"replay", command_replay, "[FILE]... [OPTION]...", 0, FILES_MAX, NULL,
+    {"replay", command_replay, "[FILE]... [OPTION]...", 0, FILES_MAX, nullptr,
      "run scenarios, or reproduce a saved run",
      "Run scenarios, or reproduce a saved run or a fuzz input. A directory stands for all *.scn\n"
      "files below it. Without a file, run the scenarios that come with raftsim.\n"
@@ -155,13 +155,13 @@ const struct command_row command_table[] = {
      "  raftsim replay raftsim-out/raft-seed-42-vote-once.run --last 40\n"
      "  raftsim replay crash-0f3a\n"
      "  gdb --args raftsim replay --no-fork FILE\n"},
-    {"shrink", command_shrink, "FILE [OPTION]...", 1, 1, NULL,
+    {"shrink", command_shrink, "FILE [OPTION]...", 1, 1, nullptr,
      "reduce a failure to a short scenario",
      "Reduce a failing saved run or scenario to a short scenario with the same failure, and print\n"
      "it. After Ctrl-C or --time, the result is the shortest one found so far.\n",
      "  raftsim shrink raftsim-out/C01-seed-4-commit-quorum.run -o figure-8.scn\n"
      "  raftsim replay figure-8.scn --trace\n"},
-    {"keep", command_keep, "FILE... [OPTION]...", 1, FILES_MAX, NULL,
+    {"keep", command_keep, "FILE... [OPTION]...", 1, FILES_MAX, nullptr,
      "save a finding as a regression test",
      "Save a finding in the directory 'scenarios', as a test that fails while the bug exists and\n"
      "passes after the fix. FILE is the finding's scenario, or its saved run, which is shrunk\n"
@@ -173,7 +173,7 @@ const struct command_row command_table[] = {
      "To measure how reliably the test fails, keep replays it with at least 8 other seeds.\n",
      "  raftsim keep raftsim-out/libnode.so-seed-85-vote-once.scn\n"
      "  raftsim keep bug.run --node ./node.py -o scenarios/lost-vote.scn\n"},
-    {"report", command_report, "FILE [OPTION]...", 1, 1, NULL,
+    {"report", command_report, "FILE [OPTION]...", 1, 1, nullptr,
      "write an HTML report or a trace file of a run",
      "Replay a saved run, a fuzz input or a scenario, and write a report. The HTML report of a\n"
      "failure includes its shrunk scenario; 'raftsim list formats' shows the other formats. A\n"
@@ -185,7 +185,7 @@ const struct command_row command_table[] = {
      "  raftsim report --play scenarios/paper/figure-8.scn -o play.html\n"
      "  raftsim report scenarios -o site\n"
      "  raftsim report bug.scn --format mermaid\n"},
-    {"fmt", command_fmt, "FILE... [OPTION]...", 1, FILES_MAX, NULL,
+    {"fmt", command_fmt, "FILE... [OPTION]...", 1, FILES_MAX, nullptr,
      "format scenarios",
      "Print scenarios in canonical form. A directory stands for all *.scn files below it.\n",
      "  raftsim fmt bug.scn\n"
@@ -209,7 +209,7 @@ const struct command_row command_table[] = {
      "  raftsim list checks\n"
      "  raftsim list statements\n"
      "  raftsim list options --node ./libmine.so\n"},
-    {"completions", command_completions, "SHELL", 0, 1, NULL,
+    {"completions", command_completions, "SHELL", 0, 1, nullptr,
      "print the completion script for bash, zsh or fish",
      "Print the script with which SHELL completes commands, options and their values. SHELL is\n"
      "bash, zsh or fish. Each example enables it, in the start-up file of that shell.\n",
@@ -225,7 +225,7 @@ const struct command_row command_table[] = {
      "pending in the cluster; 'ratio' is 'step ns' divided by it. 'commits/k' counts commits per\n"
      "1,000 steps, and 'reset' is the cost of resetting the cluster, in steps.\n",
      ""},
-    {"detect", command_detect, "[OPTION]...", 0, 0, NULL,
+    {"detect", command_detect, "[OPTION]...", 0, 0, nullptr,
      "measure the time to detect each mutant",
      "Measure how soon each mutant ('raftsim list mutants') is detected. Print the number of\n"
      "successful trials, and the median and 90th percentile of their steps and CPU time. Ctrl-C\n"
@@ -248,5 +248,5 @@ const size_t command_count = sizeof command_table / sizeof command_table[0];
 const struct command_row *command_find(const char *name) {
     for (size_t i = 0; i < command_count; i++)
         if (strcmp(name, command_table[i].name) == 0) return &command_table[i];
-    return NULL;
+    return nullptr;
 }

@@ -10,7 +10,7 @@ struct command_row {
     enum exit_code (*run)(const struct options *o);
     const char *arguments; /* The words after the name in the command's usage line. */
     int arguments_min, arguments_max;
-    const char *heading;  /* Starts a group of commands in `raftsim --help`; or NULL. */
+    const char *heading;  /* Starts a group of commands in `raftsim --help`; or nullptr. */
     const char *summary;  /* Its line in `raftsim --help`. */
     const char *about;    /* Whole lines that describe the command. */
     const char *examples; /* Whole lines; may be empty. */
@@ -19,7 +19,7 @@ struct command_row {
 extern const struct command_row command_table[];
 extern const size_t command_count;
 
-/* Returns NULL if there is no such command. */
+/* Returns nullptr if there is no such command. */
 const struct command_row *command_find(const char *name);
 
 #endif

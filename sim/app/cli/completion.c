@@ -28,16 +28,16 @@ static bool read_words(const struct option_row *row, char *words, size_t size) {
         at += length;
         at += strspn(at, ", ");
     }
-    return strchr(words, ' ') != NULL && strcmp(expected, row->expected) == 0;
+    return strchr(words, ' ') != nullptr && strcmp(expected, row->expected) == 0;
 }
 
 static struct value value_of(const struct option_row *row) {
     static const char program[] = "'raftsim ";
     struct value v = {.kind = VALUE_NONE};
-    if (row->argument == NULL) return v;
+    if (row->argument == nullptr) return v;
     if (row->kind == OPTION_NUMBER) return (struct value){.kind = VALUE_OTHER};
     const char *names = strstr(row->expected, "'raftsim list ");
-    if (names != NULL) {
+    if (names != nullptr) {
         names += strlen(program);
         v.kind = VALUE_NAMES;
         snprintf(v.names, sizeof v.names, "%.*s", (int)strcspn(names, "'"), names);
@@ -82,7 +82,7 @@ static void print_quoted(FILE *out, const char *text, size_t length, const char 
     for (size_t i = 0; i < length; i++) {
         if (text[i] == '\'') fputs("'\\''", out);
         else if (text[i] == '\n') fputc(' ', out);
-        else fprintf(out, "%s%c", strchr(special, text[i]) != NULL ? "\\" : "", text[i]);
+        else fprintf(out, "%s%c", strchr(special, text[i]) != nullptr ? "\\" : "", text[i]);
     }
 }
 

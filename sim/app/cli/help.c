@@ -32,10 +32,10 @@ static void print_usage(FILE *out, const struct command_row *command) {
     const size_t width = line_wrap_width(out);
     char about[OUTPUT_COMMAND_MAX];
     snprintf(about, sizeof about, "%s", command->about);
-    for (char *at = about + 1; width < TABLE_WIDTH && (at = strchr(at, '\n')) != NULL; at++)
+    for (char *at = about + 1; width < TABLE_WIDTH && (at = strchr(at, '\n')) != nullptr; at++)
         if (at[-1] != '\n' && at[1] > ' ') *at = ' ';
     fprintf(out, "usage: raftsim %s %s\n\n", command->name, command->arguments);
-    for (char *rest = about; rest != NULL && *rest != 0;) {
+    for (char *rest = about; rest != nullptr && *rest != 0;) {
         const char *line = strsep(&rest, "\n");
         line_wrap_print(out, line, strspn(line, " "), width);
     }
@@ -53,12 +53,12 @@ static void print_commands(FILE *out) {
           out);
     const struct command_row *c = command_table;
     for (; c < command_find("bench"); c++) {
-        if (c->heading != NULL) fprintf(out, "\n%s:\n", c->heading);
+        if (c->heading != nullptr) fprintf(out, "\n%s:\n", c->heading);
         print_help_row(out, 14, c->name, c->summary);
     }
     fprintf(out, "\n%s:", c->heading);
     for (; c < command_table + command_count; c++)
-        fprintf(out, "%s %s", c->heading != NULL ? "" : ",", c->name);
+        fprintf(out, "%s %s", c->heading != nullptr ? "" : ",", c->name);
     fputc('\n', out);
     fputs(help_end, out);
 }
@@ -70,13 +70,13 @@ static void print_option(FILE *out, const struct option_row *row) {
     struct text t = text_begin(left, sizeof left);
     if (row->letter != 0) text_add(&t, "-%c, ", row->letter);
     text_add(&t, "--%s", row->name);
-    if (row->argument != NULL) text_add(&t, " %s", row->argument);
+    if (row->argument != nullptr) text_add(&t, " %s", row->argument);
     assert(!t.is_cut);
     print_help_row(out, 20, left, row->help);
 }
 
 void help_print(FILE *out, const struct command_row *command) {
-    if (command == NULL) {
+    if (command == nullptr) {
         print_commands(out);
         return;
     }

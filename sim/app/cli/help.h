@@ -6,7 +6,7 @@
 
 #include "command_table.h"
 
-/* Prints the help of the command, or of the whole program if it is NULL. */
+/* Prints the help of the command, or of the whole program if it is nullptr. */
 void help_print(FILE *out, const struct command_row *command);
 /* The same for -h, which has only the common options of `run`. REQUIRES: there is a command. */
 void help_print_brief(FILE *out, const struct command_row *command);

@@ -55,7 +55,7 @@ static void end_by_signal(int signal_number) {
  * of that table. */
 static bool disable_exemption(void) {
     const char *name = getenv("RAFTSIM_WITHOUT_EXEMPTION");
-    if (name == NULL || name[0] == 0) return true;
+    if (name == nullptr || name[0] == 0) return true;
     if (exemption_disable(name)) {
         output_line(stderr, "raftsim: note: RAFTSIM_WITHOUT_EXEMPTION disables ", name);
         return true;

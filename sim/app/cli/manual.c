@@ -40,7 +40,7 @@ static void print_manual_option(FILE *out, const struct option_row *row) {
     fputs("\\-\\-", out);
     print_words(out, row->name);
     fputs("\\fR", out);
-    if (row->argument != NULL) {
+    if (row->argument != nullptr) {
         fputs(" \\fI", out);
         print_words(out, row->argument);
         fputs("\\fR", out);

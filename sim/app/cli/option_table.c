@@ -29,7 +29,7 @@ static bool copy_name(const char *text, const char *ends, char name[NAME_SIZE]) 
 
 static bool set_seeds(struct options *o, const char *value) {
     o->common.has_seeds = true;
-    o->has_bare_seeds = strstr(value, "..") == NULL;
+    o->has_bare_seeds = strstr(value, "..") == nullptr;
     return parse_range(value, UINT64_MAX / 2, &o->common.campaign.first, &o->common.campaign.last);
 }
 
@@ -50,9 +50,9 @@ static bool set_shard(struct options *o, const char *value) {
         return shard_find(&o->common.campaign.shard, &o->common.campaign.shards, &problem);
     }
     const char *end = parse_number(value, UINT32_MAX, &shard);
-    if (end == NULL || *end != '/') return false;
+    if (end == nullptr || *end != '/') return false;
     end = parse_number(end + 1, UINT32_MAX, &shards);
-    if (end == NULL || *end != 0 || shard < 1 || shard > shards) return false;
+    if (end == nullptr || *end != 0 || shard < 1 || shard > shards) return false;
     o->common.campaign.shard = (uint32_t)shard;
     o->common.campaign.shards = (uint32_t)shards;
     return true;
@@ -95,7 +95,7 @@ static bool set_node_option(struct options *o, const char *name, const char *arg
         return false;
     }
     const char *value = argument + strlen(name) + 1;
-    if (option_values_parse(&o->common.campaign.option_overrides, name, value) != NULL)
+    if (option_values_parse(&o->common.campaign.option_overrides, name, value) != nullptr)
         o->malformed_option = argument;
     return true;
 }
@@ -106,7 +106,7 @@ static bool set_override(struct options *o, const char *value) {
     const struct config_field *field = config_find(name);
     struct text problem = text_begin(o->problem, sizeof o->problem);
     struct settings given = {0};
-    if (field == NULL) return set_node_option(o, name, value, &problem);
+    if (field == nullptr) return set_node_option(o, name, value, &problem);
     if (!setting_apply(field, 0, value + strlen(name) + 1, &given, &problem)) return false;
     if (given.is_disk_manual)
         warning_print("options", "--set disk=manual has no effect outside manual mode");
@@ -130,7 +130,7 @@ static bool set_level(struct options *o, const char *value) {
 static bool set_node(struct options *o, const char *value) {
     o->common.has_node = true;
     o->common.campaign.impl = node_open_argument(value, &o->node_problem);
-    return o->common.campaign.impl != NULL;
+    return o->common.campaign.impl != nullptr;
 }
 
 /* Parses a list such as "n1,n3". */
@@ -140,7 +140,7 @@ static bool set_trace_nodes(struct options *o, const char *text) {
         uint64_t id;
         if (*text != 'n') return false;
         const char *end = parse_number(text + 1, NODE_MAX, &id);
-        if (end == NULL || id == 0 || (*end != 0 && *end != ',')) return false;
+        if (end == nullptr || id == 0 || (*end != 0 && *end != ',')) return false;
         nodes |= node_bit((node_id)id);
         if (*end == 0) break;
         text = end + 1;
@@ -152,7 +152,7 @@ static bool set_trace_nodes(struct options *o, const char *text) {
 /* --node may follow, so command_line.c combines the two builds after the last option. */
 static bool set_upgrade(struct options *o, const char *value) {
     o->upgrade = node_open_argument(value, &o->node_problem);
-    return o->upgrade != NULL;
+    return o->upgrade != nullptr;
 }
 
 /* command_line.c opens it after the last option. */
@@ -164,7 +164,7 @@ static bool set_base(struct options *o, const char *value) {
 static bool set_machine(struct options *o, const char *value) {
     struct shared_error error = {""};
     o->common.machine = value;
-    if (machine_open(value, &error) != NULL) return true;
+    if (machine_open(value, &error) != nullptr) return true;
     snprintf(o->node_problem.text, sizeof o->node_problem.text, "%s", error.text);
     return false;
 }
@@ -172,7 +172,7 @@ static bool set_machine(struct options *o, const char *value) {
 static bool set_model(struct options *o, const char *value) {
     struct shared_error error = {""};
     o->common.model = value;
-    if (machine_open_model(value, &error) != NULL) return true;
+    if (machine_open_model(value, &error) != nullptr) return true;
     snprintf(o->node_problem.text, sizeof o->node_problem.text, "%s", error.text);
     return false;
 }
@@ -184,7 +184,7 @@ static bool add_check(const char *name, bool is_first, struct campaign *c) {
     check_set *enabled = &c->enabled;
     if (strcmp(name, "paper") == 0) {
         if (is_first) *enabled = CHECK_ALL;
-        return ignored_parse(&c->ignored, IGNORED_OUTSIDE_PAPER_NAME) == NULL;
+        return ignored_parse(&c->ignored, IGNORED_OUTSIDE_PAPER_NAME) == nullptr;
     }
     bool is_without = *name == '-';
     enum check_id check;
@@ -223,8 +223,8 @@ static bool set_paper(struct options *o, const char *value) {
 
 static bool set_ignore(struct options *o, const char *value) {
     const char *problem = ignored_parse(&o->common.campaign.ignored, value);
-    if (problem != NULL) snprintf(o->problem, sizeof o->problem, "%s", problem);
-    return problem == NULL;
+    if (problem != nullptr) snprintf(o->problem, sizeof o->problem, "%s", problem);
+    return problem == nullptr;
 }
 
 /* "pass", or the name of a check. */
@@ -288,7 +288,7 @@ static bool set_max_memory(struct options *o, const char *value) {
     uint64_t bytes = 0;
     const char *end = parse_quantity(value, units, (uint64_t)1 << 50, &bytes);
     o->explore_limits.memory = (size_t)bytes;
-    return end != NULL && *end == 0 && bytes > 0;
+    return end != nullptr && *end == 0 && bytes > 0;
 }
 
 /* ---- lab: command_lab.c passes the values on, so they are only validated ---- */
@@ -334,7 +334,7 @@ static bool set_format(struct options *o, const char *value) {
 
 static bool set_report(struct options *o, const char *value) {
     o->report = report_format_find(value);
-    return o->report != NULL;
+    return o->report != nullptr;
 }
 
 static bool set_play(struct options *o, const char *value) {
@@ -352,7 +352,7 @@ static bool set_play(struct options *o, const char *value) {
      __VA_ARGS__}
 
 /* _Generic makes a field of the wrong type a compile error. */
-#define MEMBER(field) ((struct options *)NULL)->field
+#define MEMBER(field) ((struct options *)nullptr)->field
 #define FLAG(field)                                                                                \
     .kind = OPTION_FLAG, .offset = _Generic(MEMBER(field), bool: offsetof(struct options, field))
 #define PATH(field)                                                                                \
@@ -634,6 +634,6 @@ const struct option_row option_table[] = {
     OPTION(OUTPUT, "format", "run replay bench detect explore fuzz merge check-node check-machine",
            "print text (default), or one JSON object per line",
            CUSTOM("text, json", set_format, "text or json")),
-    OPTION(OUTPUT, "help", NULL, "print this help", FLAG(is_help), .letter = 'h'),
+    OPTION(OUTPUT, "help", nullptr, "print this help", FLAG(is_help), .letter = 'h'),
 };
 const size_t option_count = sizeof option_table / sizeof option_table[0];

@@ -32,10 +32,10 @@ enum option_group {
 
 struct option_row {
     const char *name;     /* Without the dashes. */
-    const char *commands; /* The commands that take it, separated by spaces; NULL: all. */
+    const char *commands; /* The commands that take it, separated by spaces; nullptr: all. */
     const char *help;
-    const char *argument; /* The value as --help shows it; NULL: the option takes none. */
-    const char *expected; /* The valid values, for error messages; NULL: `min`..`max`. */
+    const char *argument; /* The value as --help shows it; nullptr: the option takes none. */
+    const char *expected; /* The valid values, for error messages; nullptr: `min`..`max`. */
     size_t offset, size;  /* The field in struct options; only integers have a size. */
     uint64_t min, max;
     uint64_t initial; /* The default of a number or a duration. */
@@ -54,7 +54,7 @@ extern const struct option_row option_table[];
 extern const size_t option_count;
 
 bool option_is_of(const struct option_row *row, const char *command);
-/* Returns NULL if the command has no such option. */
+/* Returns nullptr if the command has no such option. */
 const struct option_row *option_named(const char *command, const char *name);
 /* Prints the options of a command with the two functions. A short list has a single heading. */
 void option_list(FILE *out, const char *command, void (*print_heading)(FILE *, const char *),

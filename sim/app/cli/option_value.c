@@ -6,7 +6,7 @@
 #include "option_table.h"
 
 bool option_is_of(const struct option_row *row, const char *command) {
-    if (row->commands == NULL) return true;
+    if (row->commands == nullptr) return true;
     /* These pass their options on to `run`, and supply the code under test themselves. */
     bool starts_run = strcmp(command, "lab") == 0 || strcmp(command, "line-coverage") == 0;
     if (starts_run && !row->loads_code && option_is_of(row, "run")) return true;
@@ -21,7 +21,7 @@ bool option_is_of(const struct option_row *row, const char *command) {
 const struct option_row *option_named(const char *command, const char *name) {
     for (const struct option_row *row = option_table; row < option_table + option_count; row++)
         if (strcmp(row->name, name) == 0 && option_is_of(row, command)) return row;
-    return NULL;
+    return nullptr;
 }
 
 void option_list(FILE *out, const char *command, void (*print_heading)(FILE *, const char *),
@@ -36,13 +36,13 @@ void option_list(FILE *out, const char *command, void (*print_heading)(FILE *, c
                                                       [GROUP_DEBUGGING] = "Debugging"};
     size_t count = 0;
     for (size_t i = 0; i < option_count; i++) count += option_is_of(&option_table[i], command);
-    const char *previous = NULL;
+    const char *previous = nullptr;
     for (enum option_group group = 0; group < GROUP_COUNT; group++) {
         const char *heading = count > UNGROUPED_MAX ? headings[group] : "Options";
         for (const struct option_row *row = option_table; row < option_table + option_count;
              row++) {
             if (row->group != group || !option_is_of(row, command)) continue;
-            if (previous == NULL || strcmp(heading, previous) != 0) print_heading(out, heading);
+            if (previous == nullptr || strcmp(heading, previous) != 0) print_heading(out, heading);
             previous = heading;
             print_row(out, row);
         }
@@ -74,7 +74,7 @@ bool option_set(const struct option_row *row, struct options *o, const char *val
     case OPTION_NUMBER: {
         uint64_t number;
         const char *end = parse_number(value, row->max, &number);
-        if (end == NULL || *end != 0 || number < row->min) return false;
+        if (end == nullptr || *end != 0 || number < row->min) return false;
         store_integer(row, field, number);
         return true;
     }
@@ -93,34 +93,34 @@ bool option_set(const struct option_row *row, struct options *o, const char *val
 
 /* ---- reading a reproduction command back ---- */
 
-/* Cuts the next shell word off the text, with its quotes. Returns NULL at the end. */
+/* Cuts the next shell word off the text, with its quotes. Returns nullptr at the end. */
 static char *take_word(char **text) {
     char *word = *text + strspn(*text, " "), *at = word;
     for (; *at != 0 && *at != ' '; at++) {
-        char *close = *at == '\'' || *at == '"' ? strchr(at + 1, *at) : NULL;
-        if (close != NULL) at = close;
+        char *close = *at == '\'' || *at == '"' ? strchr(at + 1, *at) : nullptr;
+        if (close != nullptr) at = close;
         else if (*at == '\\' && at[1] != 0) at++;
     }
     *text = at + (*at != 0);
     *at = 0;
-    return *word != 0 ? word : NULL;
+    return *word != 0 ? word : nullptr;
 }
 
 static const struct option_row *find_reproduced(const char *word) {
     for (size_t i = 0; i < option_count && strncmp(word, "--", 2) == 0; i++)
         if (option_table[i].is_reproduced && strcmp(word + 2, option_table[i].name) == 0)
             return &option_table[i];
-    return NULL;
+    return nullptr;
 }
 
 bool option_read_repro(char *words, struct campaign *c) {
     struct options o = {.common.campaign = *c};
     option_set_defaults(&o, "run");
-    for (char *word = take_word(&words); word != NULL; word = take_word(&words)) {
+    for (char *word = take_word(&words); word != nullptr; word = take_word(&words)) {
         const struct option_row *row = find_reproduced(word);
-        if (row == NULL) continue;
-        const char *value = row->argument != NULL ? take_word(&words) : "";
-        if (value == NULL || (!row->loads_code && !option_set(row, &o, value))) return false;
+        if (row == nullptr) continue;
+        const char *value = row->argument != nullptr ? take_word(&words) : "";
+        if (value == nullptr || (!row->loads_code && !option_set(row, &o, value))) return false;
     }
     *c = o.common.campaign;
     return true;

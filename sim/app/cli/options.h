@@ -19,7 +19,7 @@ struct given_option {
 
 /* The options of all commands: each command reads its own. */
 struct options {
-    const struct command_row *command; /* NULL only with is_help or is_version. */
+    const struct command_row *command; /* nullptr only with is_help or is_version. */
     bool is_help, is_version;
     bool is_brief; /* With is_help: the option was -h, and not --help. */
     struct common_options common;
@@ -30,24 +30,24 @@ struct options {
     uint32_t trials;        /* detect */
     bool has_client;        /* detect */
     uint32_t shrunk_trials; /* detect: so many runs of each row are shrunk. */
-    const char *checkout;   /* adapters, line-coverage: --path; NULL: a release of the library. */
-    const char *library;    /* line-coverage: --library, or NULL. */
+    const char *checkout;   /* adapters, line-coverage: --path; nullptr: a release of the library. */
+    const char *library;    /* line-coverage: --library, or nullptr. */
     bool is_for_fuzzer;     /* adapters: --fuzz */
-    const char *progress;   /* run, explore: the file of --continue; NULL: none. */
-    const char *file;       /* The first argument that is not an option, or NULL. */
+    const char *progress;   /* run, explore: the file of --continue; nullptr: none. */
+    const char *file;       /* The first argument that is not an option, or nullptr. */
     char **files;           /* All such arguments; borrowed from the command line. */
     size_t file_count;
     struct node_problem node_problem; /* Why --node cannot be had; or empty. */
     char problem[512];                /* Why the value of another option is wrong; or empty. */
-    const char *malformed_option; /* NAME=VALUE of --set, for no setting and no number; or NULL. */
-    const struct node_impl *upgrade; /* --upgrade; NULL: nodes have one build. */
-    const char *base_name;           /* run: --base; NULL: none. */
+    const char *malformed_option; /* NAME=VALUE of --set, for no setting and no number; or nullptr. */
+    const struct node_impl *upgrade; /* --upgrade; nullptr: nodes have one build. */
+    const char *base_name;           /* run: --base; nullptr: none. */
     const struct node_impl *base;    /* That node, with the state machine of the campaign. */
     enum job_verdict verdict;        /* replay: --expect */
     enum check_id verdict_check;     /* replay: --expect CHECK */
-    const char *output; /* shrink: where the scenario goes; NULL: to stdout. report: the
-                         * file; NULL: beside the run. */
-    const struct report_format *report;   /* report: --format; NULL: a page. */
+    const char *output; /* shrink: where the scenario goes; nullptr: to stdout. report: the
+                         * file; nullptr: beside the run. */
+    const struct report_format *report;   /* report: --format; nullptr: a page. */
     bool is_written, is_checked;          /* fmt: -w, --check */
     uint32_t explore_nodes;               /* explore: the size of a new cluster. */
     struct bounds bounds;                 /* explore */

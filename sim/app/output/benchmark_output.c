@@ -17,14 +17,14 @@ static void print_benchmark_heading(FILE *out) {
     fputc('\n', out);
 }
 
-/* `worse` names the figure that has become worse, or is NULL. */
+/* `worse` names the figure that has become worse, or is nullptr. */
 static void print_benchmark_row(FILE *out, const char *name, const struct benchmark_figures *f,
                                 const char *worse) {
     fprintf(out, "  %-*s%4" PRIu64, NAME_WIDTH, name, f->runs);
     for (enum figure i = 0; i < FIGURE_COUNT; i++)
         fprintf(out, " %*s", FIGURE_WIDTH, benchmark_mean(f, i).text);
     if (f->unrecovered > 0) fprintf(out, "  (%" PRIu64 " did not recover)", f->unrecovered);
-    if (worse != NULL) fprintf(out, "  (worse: %s)", worse);
+    if (worse != nullptr) fprintf(out, "  (worse: %s)", worse);
     fputc('\n', out);
 }
 
@@ -37,7 +37,7 @@ void benchmarks_print(FILE *out, const struct benchmark benchmarks[BENCHMARK_COU
     print_benchmark_heading(out);
     for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
         const struct benchmark_figures figures = benchmark_figures(&benchmarks[i]);
-        if (figures.runs > 0) print_benchmark_row(out, benchmark_name(i).text, &figures, NULL);
+        if (figures.runs > 0) print_benchmark_row(out, benchmark_name(i).text, &figures, nullptr);
         else if (benchmarks[i].seeds > 0)
             print_skipped(out, benchmark_name(i).text, benchmarks[i].needs);
     }
@@ -50,12 +50,12 @@ void benchmark_pairs_print(FILE *out, const struct benchmark_pairs *pairs) {
             fputc('\n', out);
             print_benchmark_heading(out);
         }
-        if (p->needs != NULL) {
+        if (p->needs != nullptr) {
             print_skipped(out, p->name.text, p->needs);
         } else {
             print_benchmark_row(out, p->name.text, &p->node,
-                                p->is_worse ? figure_words[p->figure].name : NULL);
-            print_benchmark_row(out, "  base", &p->base, NULL);
+                                p->is_worse ? figure_words[p->figure].name : nullptr);
+            print_benchmark_row(out, "  base", &p->base, nullptr);
         }
     }
 }
@@ -65,10 +65,10 @@ void benchmark_pairs_print(FILE *out, const struct benchmark_pairs *pairs) {
 /* Elections and unanswered requests are so few that their ratio means little. */
 static void print_largest_ratio(FILE *out, const struct benchmark_pairs *pairs) {
     double largest = 0;
-    const char *benchmark = NULL, *figure = NULL;
+    const char *benchmark = nullptr, *figure = nullptr;
     for (size_t i = 0; i < pairs->count; i++) {
         const struct benchmark_pair *p = &pairs->items[i];
-        for (enum figure f = 0; f < FIGURE_ELECTIONS && p->needs == NULL && p->crash == NULL; f++) {
+        for (enum figure f = 0; f < FIGURE_ELECTIONS && p->needs == nullptr && p->crash == nullptr; f++) {
             const double ratio =
                 p->base.means[f] > 0 ? (double)p->node.means[f] / (double)p->base.means[f] : 0;
             if (ratio <= largest) continue;
@@ -77,7 +77,7 @@ static void print_largest_ratio(FILE *out, const struct benchmark_pairs *pairs) 
             figure = figure_words[f].name;
         }
     }
-    if (benchmark != NULL)
+    if (benchmark != nullptr)
         fprintf(out, "; largest ratio %.2f (%s of %s)", largest, figure, benchmark);
 }
 
@@ -87,8 +87,8 @@ void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pairs *pairs
     for (size_t i = 0; i < count; i++) {
         const struct benchmark_pair *p = &pairs->items[i];
         worse += p->is_worse;
-        failed += p->crash != NULL;
-        skipped += p->needs != NULL && p->crash == NULL;
+        failed += p->crash != nullptr;
+        skipped += p->needs != nullptr && p->crash == nullptr;
     }
     fputs("recovery benchmarks: ", out);
     if (count == 0)

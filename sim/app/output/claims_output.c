@@ -40,8 +40,8 @@ void claims_print_unchecked(FILE *out, const struct claims *claims, bool is_verb
         fprintf(out, " (%s)", claims->of[first].reason);
         before = "; ";
     }
-    const bool has_details = is_verbose && claims->details != NULL;
-    if (claims->others != NULL && !has_details) fprintf(out, "%s%s\n", before, claims->others);
+    const bool has_details = is_verbose && claims->details != nullptr;
+    if (claims->others != nullptr && !has_details) fprintf(out, "%s%s\n", before, claims->others);
     else if (before[0] == ';') fputc('\n', out);
     if (has_details) fputs(claims->details, out);
 }
@@ -61,11 +61,11 @@ static void put_properties(struct json_writer *w, const char *key, const struct 
     json_begin_array(w, key);
     for (const struct claim *c = claims->of; c < claims->of + PROPERTY_COUNT; c++) {
         if (c->status != status) continue;
-        json_begin_object(w, NULL);
+        json_begin_object(w, nullptr);
         json_put_string(w, "property", c->name);
         json_put_bool(w, "in_messages", c->is_of_messages);
         json_put_uint(w, "cases", c->cases);
-        if (c->reason != NULL) json_put_string(w, "reason", c->reason);
+        if (c->reason != nullptr) json_put_string(w, "reason", c->reason);
         json_close(w);
     }
     json_close(w);
@@ -83,6 +83,6 @@ void claims_put(struct json_writer *w, const struct verdict *v, const struct cas
         if (counts->decoded[i] > 0) json_put_uint(w, decoded_total_names[i], counts->decoded[i]);
     json_close(w);
     json_begin_array(w, "notes");
-    for (size_t i = 0; i < v->note_count; i++) json_put_string(w, NULL, v->notes[i]);
+    for (size_t i = 0; i < v->note_count; i++) json_put_string(w, nullptr, v->notes[i]);
     json_close(w);
 }

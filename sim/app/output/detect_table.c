@@ -114,7 +114,7 @@ static void print_detection_text(const struct detection *d) {
 
 /* A negative value is unknown. */
 static void put_measure(struct json_writer *w, const char *key, double value) {
-    if (value < 0) json_put_string(w, key, NULL);
+    if (value < 0) json_put_string(w, key, nullptr);
     else json_put_raw(w, key, "%.6g", value);
 }
 
@@ -124,14 +124,14 @@ static void put_trials(struct json_writer *w, const struct detection *d, uint32_
     for (uint32_t trial = 0; trial < d->trials; trial++) {
         const struct detect_sample *s = detect_sample_at(d, row, trial, oracle);
         if (!s->is_done) continue;
-        json_begin_object(w, NULL);
+        json_begin_object(w, nullptr);
         json_put_uint(w, "seed", s->seed);
         if (d->rows[row].method != METHOD_FUZZ) {
             json_put_uint(w, "runs", s->runs);
             json_put_uint(w, "steps", s->steps);
         }
         json_put_double(w, "cpu_seconds", s->seconds, 3);
-        json_put_string(w, "check", s->is_detected ? check_name(s->check) : NULL);
+        json_put_string(w, "check", s->is_detected ? check_name(s->check) : nullptr);
         json_close(w);
     }
     json_close(w);

@@ -36,19 +36,19 @@ enum scope_kind explanation_scope(const struct explanation *e, const struct topi
 }
 
 static const struct explanation *find(enum explanation_part part, struct topic topic) {
-    for (const struct explanation *e = explanation_table; e->text != NULL; e++)
+    for (const struct explanation *e = explanation_table; e->text != nullptr; e++)
         if (e->part == part && explanation_scope(e, &topic) != SCOPE_NONE) return e;
-    return NULL;
+    return nullptr;
 }
 
-static const char *text_of(const struct explanation *e) { return e != NULL ? e->text : NULL; }
+static const char *text_of(const struct explanation *e) { return e != nullptr ? e->text : nullptr; }
 
 const struct explanation *explanation_of_kind(const char *signature) {
-    for (const struct explanation *e = explanation_table; e->text != NULL; e++)
-        if (e->part == PART_RULE && strchr(e->name, '/') == NULL &&
+    for (const struct explanation *e = explanation_table; e->text != nullptr; e++)
+        if (e->part == PART_RULE && strchr(e->name, '/') == nullptr &&
             explanation_is_within(signature, e->name))
             return e;
-    return NULL;
+    return nullptr;
 }
 
 const char *explanation_rule(const char *signature) {
@@ -63,9 +63,9 @@ static bool selects(const struct scope *s, const struct violation *v) {
 }
 
 const struct explanation *explanation_cause(const struct violation *v) {
-    const struct explanation *best = NULL;
+    const struct explanation *best = nullptr;
     unsigned best_rank = UINT_MAX;
-    for (const struct explanation *e = explanation_table; v->is_found && e->text != NULL; e++)
+    for (const struct explanation *e = explanation_table; v->is_found && e->text != nullptr; e++)
         for (const struct scope *s = e->scopes; s->kind != SCOPE_NONE; s++) {
             const unsigned rank = s->clue == CLUE_NONE ? CLUE_COUNT : s->clue;
             if (!selects(s, v) || rank >= best_rank) continue;
@@ -77,7 +77,7 @@ const struct explanation *explanation_cause(const struct violation *v) {
 
 const char *explanation_cause_name(const struct violation *v) {
     const struct explanation *cause = explanation_cause(v);
-    return cause != NULL ? cause->name : NULL;
+    return cause != nullptr ? cause->name : nullptr;
 }
 
 const char *explanation_design(enum variant_id variant) {
@@ -100,8 +100,8 @@ const char *explanation_of_class(enum message_id message) {
     case CLASS_RETIRED: return "this version no longer has that rule, but files may still name it";
     case CLASS_INTERFACE:
         return "this is a breach of an interface of raftsim; Raft's rules may still hold";
-    case CLASS_OUTCOME: return NULL;
+    case CLASS_OUTCOME: return nullptr;
     }
     assert(false);
-    return NULL;
+    return nullptr;
 }

@@ -31,7 +31,7 @@ struct explanation {
         PART_RULE
     } part;
     const char *
-        name; /* Of a cause in JSON and in the headers of mutants, or of a kind of finding; else NULL. */
+        name; /* Of a cause in JSON and in the headers of mutants, or of a kind of finding; else nullptr. */
     const char *text;
     const struct scope *scopes; /* The last one is of SCOPE_NONE. */
 };
@@ -51,18 +51,18 @@ struct topic {
 enum scope_kind explanation_scope(const struct explanation *e, const struct topic *topic);
 /* True if the signature is `name`, or continues it with a further part or a variant. Any text may follow a final colon. */
 bool explanation_is_within(const char *signature, const char *name);
-/* Returns the kind of the signature, or NULL if it is that of a violation. */
+/* Returns the kind of the signature, or nullptr if it is that of a violation. */
 const struct explanation *explanation_of_kind(const char *signature);
-/* Returns the rule of the signature or of its kind, or NULL if that of its check applies. */
+/* Returns the rule of the signature or of its kind, or nullptr if that of its check applies. */
 const char *explanation_rule(const char *signature);
-/* Returns the one cause that the facts of the run select, or NULL if they fit several mistakes. */
+/* Returns the one cause that the facts of the run select, or nullptr if they fit several mistakes. */
 const struct explanation *explanation_cause(const struct violation *v);
 const char *explanation_cause_name(const struct violation *v);
-/* Returns the design in which a step with that variant is safe, as a clause, or NULL. */
+/* Returns the design in which a step with that variant is safe, as a clause, or nullptr. */
 const char *explanation_design(enum variant_id variant);
 /* The same for a design in which all steps with that message are safe. */
 const char *explanation_message_design(enum message_id message);
-/* Returns what the class of the message means, or NULL if its text says that. */
+/* Returns what the class of the message means, or nullptr if its text says that. */
 const char *explanation_of_class(enum message_id message);
 
 #endif

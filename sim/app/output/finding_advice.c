@@ -38,13 +38,13 @@ void advice_print_evidence(enum wording wording, const struct violation *v, bool
 
 const char *advice_cause(const struct violation *v) {
     const struct explanation *cause = explanation_cause(v);
-    return cause != NULL ? cause->text : NULL;
+    return cause != nullptr ? cause->text : nullptr;
 }
 
 void advice_print_log_lines(enum wording wording, const char *lines) {
     char reworded[OUTPUT_COMMAND_MAX], head[64];
     struct text t = text_begin(reworded, sizeof reworded);
-    for (const char *line = lines; line != NULL && *line != 0;) {
+    for (const char *line = lines; line != nullptr && *line != 0;) {
         const int length = (int)strcspn(line, "\n"), head_length = (int)strcspn(line, ":\n");
         snprintf(head, sizeof head, "%.*s", head_length, line);
         wording_add(&t, wording, head);
@@ -57,7 +57,7 @@ void advice_print_log_lines(enum wording wording, const char *lines) {
 void advice_add_observation(struct text *t, const struct violation *v) {
     if (v->blocked_call[0] != 0) text_add(t, "observed: a task is blocked in %s", v->blocked_call);
     else if (v->is_found && v->variant != VARIANT_NONE &&
-             (violation_waiting_for(v) != NULL || explanation_design(v->variant) != NULL))
+             (violation_waiting_for(v) != nullptr || explanation_design(v->variant) != nullptr))
         text_add(t, "observed: %s", variant_table[v->variant].meaning);
 }
 
@@ -90,11 +90,11 @@ static void print_half_done(enum wording wording, const struct violation *v) {
     output_wrapped(stdout, "  note: ", note);
 }
 
-/* Returns the known design in which the step would be safe, or NULL. */
+/* Returns the known design in which the step would be safe, or nullptr. */
 static const char *safe_design(const struct violation *v) {
     const bool lacks_votes =
         v->variant == VARIANT_VOTES_TOO_FEW || v->variant == VARIANT_VICTORY_EARLY;
-    if (lacks_votes && advice_cause(v) == NULL)
+    if (lacks_votes && advice_cause(v) == nullptr)
         return "the winner of an election may appoint another node as leader";
     return explanation_message_design(v->message);
 }
@@ -103,11 +103,11 @@ static const char *safe_design(const struct violation *v) {
 void advice_add_way_out(struct text *t, const struct violation *v) {
     if (v->harm.kind != HARM_NONE) return;
     if (v->is_final) text_add(t, "whatever is ignored, the final requests must succeed");
-    else if (explanation_design(v->variant) != NULL)
+    else if (explanation_design(v->variant) != nullptr)
         text_add(t, "if %s, run with --ignore %s" VARIANT_SEPARATOR "%s",
                  explanation_design(v->variant), message_signature(v->message).text,
                  variant_table[v->variant].name);
-    else if (safe_design(v) != NULL)
+    else if (safe_design(v) != nullptr)
         text_add(t, "if %s, run with --ignore %s", safe_design(v),
                  message_signature(v->message).text);
     else if (violation_is_unproved(v))
@@ -133,27 +133,27 @@ static bool is_noticed_by_clients(enum message_id message) {
 /* A harm says more than the class of the message, and a safe design has its own note. */
 static void print_class(const struct advice_context *advice, const struct violation *v) {
     const char *note = explanation_of_class(v->message);
-    if (v->harm.kind != HARM_NONE || note == NULL || is_noticed_by_clients(v->message)) return;
-    if (explanation_design(v->variant) == NULL) output_line(stdout, "  note: ", note);
+    if (v->harm.kind != HARM_NONE || note == nullptr || is_noticed_by_clients(v->message)) return;
+    if (explanation_design(v->variant) == nullptr) output_line(stdout, "  note: ", note);
     if (!violation_is_unproved(v) || advice->wording == WORDING_LAB) return;
-    if (advice->with_paper != NULL)
+    if (advice->with_paper != nullptr)
         output_line(stdout, "  to search further, run: ", advice->with_paper);
     else puts("  to search further, run a campaign");
 }
 
 void advice_print_cause(const struct advice_context *advice, const struct violation *v) {
     const char *rule = explanation_rule(advice->signature);
-    if (rule == NULL && v->is_found) rule = check_table[v->check].holds;
+    if (rule == nullptr && v->is_found) rule = check_table[v->check].holds;
     if (v->variant == VARIANT_VICTORY_EARLY) rule = check_table[CHECK_ELECTION_SAFETY].holds;
     const char *cause = advice_cause(v);
     print_observation(v);
     output_line(stdout, "  " CAUSE_LABEL, cause);
-    if (cause == NULL || advice->is_verbose) output_line(stdout, "  rule: ", rule);
+    if (cause == nullptr || advice->is_verbose) output_line(stdout, "  rule: ", rule);
     if (v->variant == VARIANT_VICTORY_EARLY)
         output_line(
             stdout, "  note: ",
             "despite the name of this check, the votes are missing, and not merely unsaved");
-    if (cause == NULL && advice->wording == WORDING_LAB)
+    if (cause == nullptr && advice->wording == WORDING_LAB)
         output_line(stdout,
                     "  note: ", "with -v, the explain command lists possible causes in this lab");
     if (!v->is_found) return;
@@ -173,7 +173,7 @@ void advice_print_creation_crash(enum wording wording, const struct circumstance
 
 /* "peer 0" is four columns wider than "n1", so the rows that begin otherwise need as much room. */
 void advice_print_logs(enum wording wording, const char *logs) {
-    if (wording != WORDING_LAB || logs == NULL) {
+    if (wording != WORDING_LAB || logs == nullptr) {
         output_lines(stdout, "logs", logs);
         return;
     }
@@ -201,7 +201,7 @@ void advice_print_explain(const char *program, const char *signature) {
     struct text t = text_begin(command, sizeof command);
     text_add_quoted(&t, program);
     text_add(&t, " explain ");
-    text_add_quoted(&t, kind != NULL ? kind->name : signature);
+    text_add_quoted(&t, kind != nullptr ? kind->name : signature);
     printf("  explain:   %s\n", command);
 }
 

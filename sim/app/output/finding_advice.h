@@ -13,13 +13,13 @@ void advice_print_lines(enum wording wording, const char *heading, const char *l
 
 /* Prints the evidence with its packets, as indented lines below the message. */
 void advice_print_evidence(enum wording wording, const struct violation *v, bool is_verbose);
-/* Prints the `log_lines` of a description, which may be NULL or empty. The wording changes only the name
+/* Prints the `log_lines` of a description, which may be nullptr or empty. The wording changes only the name
  * of the node before each line. */
 void advice_print_log_lines(enum wording wording, const char *lines);
 /* Adds the line that says what the variant of a stall or of a safe design has observed, if there is one. */
 void advice_add_observation(struct text *t, const struct violation *v);
 #define CAUSE_LABEL "usual cause: "
-/* Returns the cause of the violation, which may be empty, or NULL if its facts select none. */
+/* Returns the cause of the violation, which may be empty, or nullptr if its facts select none. */
 const char *advice_cause(const struct violation *v);
 struct advice_context {
     enum wording wording;
@@ -38,7 +38,7 @@ void advice_print_way_out(enum wording wording, const char *label, const struct 
 /* Notes that the run had a crash which a requirement could rule out. Only in a scenario does that
  * suggest a connection with the failure. */
 void advice_print_creation_crash(enum wording wording, const struct circumstances *run);
-/* Prints the table of violation_logs_write(), which may be NULL or empty. */
+/* Prints the table of violation_logs_write(), which may be nullptr or empty. */
 void advice_print_logs(enum wording wording, const char *logs);
 /* Tells a student how the names in scenarios, traces and reports relate to the peers. */
 void advice_print_peer_names(enum wording wording);

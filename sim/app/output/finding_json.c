@@ -11,34 +11,34 @@
 
 /* Writes how the process died, and the call of a node that was in progress. */
 static void put_crash(struct json_writer *w, const struct outcome *f) {
-    json_put_string(w, "signal", f->signal != 0 ? crash_signal_name(f->signal) : NULL);
+    json_put_string(w, "signal", f->signal != 0 ? crash_signal_name(f->signal) : nullptr);
     if (f->kind == OUTCOME_ABORTED && f->signal == 0) json_put_raw(w, "exit", "%d", f->exit_status);
     json_put_uint(w, "at_node", f->place.node);
-    json_put_string(w, "at_event", f->place.node != 0 ? outcome_event_name(&f->place) : NULL);
-    json_put_string(w, "assertion", f->assertion[0] != 0 ? f->assertion : NULL);
+    json_put_string(w, "at_event", f->place.node != 0 ? outcome_event_name(&f->place) : nullptr);
+    json_put_string(w, "assertion", f->assertion[0] != 0 ? f->assertion : nullptr);
 }
 
 static bool is_breach(const struct violation *v) {
-    return v != NULL && v->is_found && message_table[v->message].class == CLASS_INTERFACE;
+    return v != nullptr && v->is_found && message_table[v->message].class == CLASS_INTERFACE;
 }
 
 void finding_put_signature(struct json_writer *w, const struct outcome *f) {
     char signature[OUTCOME_SIGNATURE_MAX] = "";
-    if (f != NULL) outcome_signature(f, signature);
+    if (f != nullptr) outcome_signature(f, signature);
     signature_put(w, signature);
-    if (f != NULL) violation_put_fields(w, "fields", outcome_violation(f));
-    else json_put_string(w, "fields", NULL);
-    if (f != NULL) violation_put_evidence(w, "evidence", outcome_violation(f));
-    else json_put_string(w, "evidence", NULL);
-    if (f != NULL) violation_put_harm(w, outcome_violation(f));
-    if (f != NULL && is_breach(outcome_violation(f))) json_put_bool(w, "breach", true);
+    if (f != nullptr) violation_put_fields(w, "fields", outcome_violation(f));
+    else json_put_string(w, "fields", nullptr);
+    if (f != nullptr) violation_put_evidence(w, "evidence", outcome_violation(f));
+    else json_put_string(w, "evidence", nullptr);
+    if (f != nullptr) violation_put_harm(w, outcome_violation(f));
+    if (f != nullptr && is_breach(outcome_violation(f))) json_put_bool(w, "breach", true);
 }
 
 void finding_put_node_output(struct json_writer *w, const char *backtrace, const char *log_lines) {
     char *located = backtrace_with_places(backtrace);
     if (located[0] != 0) json_put_lines(w, "backtrace", located);
     free(located);
-    if (log_lines != NULL && log_lines[0] != 0) json_put_lines(w, "log_lines", log_lines);
+    if (log_lines != nullptr && log_lines[0] != 0) json_put_lines(w, "log_lines", log_lines);
 }
 
 /* The members of the finding itself describe the nondeterminism. */
@@ -71,7 +71,7 @@ static void put_known(struct json_writer *w, const struct finding *f) {
     circumstances_put(w, "circumstances", &f->outcome.result.circumstances);
     circumstances_put(w, "shrunk_circumstances", &f->shrunk_circumstances);
     json_put_lines(w, "unmet_conditions", known.unmet);
-    json_put_string(w, "known_line", known.line[0] != 0 ? known.line : NULL);
+    json_put_string(w, "known_line", known.line[0] != 0 ? known.line : nullptr);
 }
 
 void finding_print_json(const struct finding *f) {
@@ -81,7 +81,7 @@ void finding_print_json(const struct finding *f) {
     json_put_string(&w, "kind", outcome_verdict(&f->outcome));
     json_put_string(&w, "check", outcome_name(&f->outcome));
     finding_put_signature(&w, &f->outcome);
-    json_put_string(&w, "section", v->is_found ? check_table[v->check].section : NULL);
+    json_put_string(&w, "section", v->is_found ? check_table[v->check].section : nullptr);
     json_put_string(&w, "text", text.message);
     json_put_string(&w, "cause", explanation_cause_name(v));
     json_put_uint(&w, "seed", f->outcome.seed);
@@ -93,7 +93,7 @@ void finding_print_json(const struct finding *f) {
         put_crash(&w, &f->outcome);
     put_original(&w, &f->outcome);
     put_known(&w, f);
-    if (finding_nondeterminism(f) != NULL) nondeterminism_put(&w, finding_nondeterminism(f));
+    if (finding_nondeterminism(f) != nullptr) nondeterminism_put(&w, finding_nondeterminism(f));
     const struct description *d = &f->description;
     if (d->state[0] != 0 || d->waits_for[0] != 0 || d->backtrace[0] != 0 || d->log_lines[0] != 0) {
         json_put_lines(&w, "waits_for", d->waits_for);
@@ -101,11 +101,11 @@ void finding_print_json(const struct finding *f) {
         if (d->logs[0] != 0) json_put_lines(&w, "logs", d->logs);
         finding_put_node_output(&w, d->backtrace, d->log_lines);
     }
-    if (f->trace != NULL) trace_ring_put(f->trace, &w, "trace");
+    if (f->trace != nullptr) trace_ring_put(f->trace, &w, "trace");
     json_put_string(&w, "node", f->impl->name);
     json_put_string(&w, "build", node_build_id(f->impl));
     put_node_options(&w, &f->node_options);
-    if (f->start != NULL) {
+    if (f->start != nullptr) {
         json_put_string(&w, "start", f->start);
         json_put_lines(&w, "differences", f->changes);
     }

@@ -5,12 +5,12 @@
 #include "search/triage/finding.h"
 #include "search/triage/outcome_text.h"
 
-/* Prints the record on stdout. REQUIRES: description and trace are NULL if they are empty. */
+/* Prints the record on stdout. REQUIRES: description and trace are nullptr if they are empty. */
 void finding_print_json(const struct finding *f);
 
-/* Writes the JSON members "signature", "variant", "fields" and "evidence", which are null for NULL, and any "breach". */
+/* Writes the JSON members "signature", "variant", "fields" and "evidence", which are null for nullptr, and any "breach". */
 void finding_put_signature(struct json_writer *w, const struct outcome *outcome);
-/* Writes `backtrace` and `log_lines`, unless they are empty. The lines may be NULL. */
+/* Writes `backtrace` and `log_lines`, unless they are empty. The lines may be nullptr. */
 void finding_put_node_output(struct json_writer *w, const char *backtrace, const char *log_lines);
 
 #endif

@@ -44,11 +44,11 @@ char *finding_abridge(const char *scenario) {
     int size = asprintf(&abridged, "%.*s# ... %zu lines omitted; the file has all of them ...\n%s",
                         (int)(skip_lines(scenario, FIRST) - scenario), scenario,
                         lines - FIRST - LAST, skip_lines(scenario, lines - LAST));
-    return exit_if_null(size < 0 ? NULL : abridged);
+    return exit_if_null(size < 0 ? nullptr : abridged);
 }
 
 void finding_print_scenario(const char *scenario) {
-    if (scenario == NULL) return;
+    if (scenario == nullptr) return;
     char *abridged = finding_abridge(scenario);
     output_lines(stdout, "shrunk scenario", abridged);
     free(abridged);
@@ -124,7 +124,7 @@ static void print_frames(const char *backtrace, bool is_verbose) {
         omitted = is_kept ? 0 : omitted + 1;
         backtrace += length + (backtrace[length] != 0);
     }
-    output_lines(stdout, "backtrace", exit_if_null(fclose(out) == 0 ? abridged : NULL));
+    output_lines(stdout, "backtrace", exit_if_null(fclose(out) == 0 ? abridged : nullptr));
     free(abridged);
 }
 
@@ -138,14 +138,14 @@ void finding_print_backtrace(const char *backtrace, bool is_verbose) {
 static void print_reproduction(FILE *out, const struct finding *f) {
     char replay[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(replay, sizeof replay);
-    if (f->again == NULL && f->saved_run == NULL) return;
-    if (f->again == NULL) {
+    if (f->again == nullptr && f->saved_run == nullptr) return;
+    if (f->again == nullptr) {
         text_add_quoted(&t, f->options->program);
         text_add(&t, " replay ");
         text_add_quoted(&t, f->saved_run);
         program_add_option(&t);
     }
-    fprintf(out, "  reproduce: %s\n", f->again != NULL ? f->again : replay);
+    fprintf(out, "  reproduce: %s\n", f->again != nullptr ? f->again : replay);
 }
 
 static void print_node_options(FILE *out, const struct option_values *options) {
@@ -160,7 +160,7 @@ static void print_node_options(FILE *out, const struct option_values *options) {
 static void print_trace(const struct finding *f) {
     char command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
-    if (f->scenario == NULL) return;
+    if (f->scenario == nullptr) return;
     text_add_quoted(&t, f->options->program);
     text_add(&t, " replay ");
     text_add_quoted(&t, f->scenario);
@@ -170,11 +170,11 @@ static void print_trace(const struct finding *f) {
 
 /* A hang, a run that differs each time and a crash after its end have no actions that could be kept. */
 static void print_keep(const struct finding *f) {
-    const char *path = f->scenario != NULL ? f->scenario : f->saved_run;
-    if (path == NULL ||
+    const char *path = f->scenario != nullptr ? f->scenario : f->saved_run;
+    if (path == nullptr ||
         (!outcome_violation(&f->outcome)->is_found && f->outcome.kind != OUTCOME_ABORTED))
         return;
-    if (f->outcome.place.event == CLUSTER_PLACE_STOP && f->scenario == NULL) return;
+    if (f->outcome.place.event == CLUSTER_PLACE_STOP && f->scenario == nullptr) return;
     advice_print_keep("  ", f->options->program, path);
 }
 
@@ -182,9 +182,9 @@ static void print_heading(FILE *out, const struct outcome *f, enum wording wordi
     fprintf(out, "\n%s%s%s", output_style(out, STYLE_BAD), outcome_describe(f).outcome,
             output_style(out, STYLE_PLAIN));
     const char *section = finding_section(&f->result.violation);
-    bool is_of_paper = section != NULL && strstr(section, ".h") == NULL;
+    bool is_of_paper = section != nullptr && strstr(section, ".h") == nullptr;
     if (is_of_paper) fprintf(out, " (Raft %s)", section);
-    else if (section != NULL && wording != WORDING_LAB &&
+    else if (section != nullptr && wording != WORDING_LAB &&
              f->result.violation.check != CHECK_KEY_VALUE)
         fprintf(out, " (%s)", section);
     if (has_step && f->result.steps > 0) fprintf(out, " at step %" PRIu64, f->result.steps);
@@ -201,7 +201,7 @@ static struct advice_context advice_of(const struct finding *f, const char *sign
 /* True if the text has only one line, and the sentence contains it. */
 static bool is_repeated(const char *text, const char *sentence) {
     const size_t length = strcspn(text, "\n");
-    return strlen(text) <= length + 1 && memmem(sentence, strlen(sentence), text, length) != NULL;
+    return strlen(text) <= length + 1 && memmem(sentence, strlen(sentence), text, length) != nullptr;
 }
 
 /* The stacks of a stall are long, and seldom matter unless a task is blocked. Those of a server are condensed. */
@@ -218,13 +218,13 @@ static void print_shrunk_run(const struct finding *f, const struct advice_contex
         finding_print_backtrace(d->backtrace, f->options->is_verbose);
     advice_print_log_lines(advice->wording, d->log_lines);
     advice_print_cause(advice, v);
-    if (f->shrink_again == NULL)
+    if (f->shrink_again == nullptr)
         advice_print_creation_crash(advice->wording, &shrunk->circumstances);
     advice_print_peer_names(advice->wording);
     print_actions(f->shrunk.text);
     if (!f->options->is_verbose) return;
     const char *origin = strstr(f->shrunk.text, origin_mark);
-    if (origin != NULL) printf("    %.*s\n", (int)strcspn(origin, "\n"), origin);
+    if (origin != nullptr) printf("    %.*s\n", (int)strcspn(origin, "\n"), origin);
     advice_print_logs(advice->wording, d->logs);
 }
 
@@ -239,7 +239,7 @@ static void print_violation(const struct finding *f, const struct advice_context
 
 /* Shrinking changes node numbers and indexes, so the original run then has its own message. */
 static void print_original_run(FILE *out, const struct finding *f, enum wording wording) {
-    bool is_shrunk = f->shrunk.failure != NULL;
+    bool is_shrunk = f->shrunk.failure != nullptr;
     const char *label =
         f->shrunk.is_of_other_run ? "first found in: " : "before shrinking (other node numbers): ";
     fprintf(out, "  %s%s, %u node%s, node %s, build %s\n", is_shrunk ? label : "", f->origin,
@@ -252,7 +252,7 @@ static void print_original_run(FILE *out, const struct finding *f, enum wording 
         advice_print_line(wording, "", outcome_describe(&f->outcome).message);
     }
     finding_print_backtrace(f->description.backtrace, f->options->is_verbose);
-    if (f->options->is_verbose && f->trace != NULL) {
+    if (f->options->is_verbose && f->trace != nullptr) {
         fprintf(out, "  last actions (replay --trace prints all of them):\n");
         trace_ring_print(f->trace, out);
     }
@@ -260,14 +260,14 @@ static void print_original_run(FILE *out, const struct finding *f, enum wording 
         !is_repeated(f->description.waits_for, outcome_describe(&f->outcome).message))
         advice_print_lines(wording, "waits for", f->description.waits_for);
     if (f->options->is_verbose) advice_print_lines(wording, "state", f->description.state);
-    if (!is_shrunk && f->shrunk.text != NULL && !f->options->no_shrink)
+    if (!is_shrunk && f->shrunk.text != nullptr && !f->options->no_shrink)
         print_actions(f->shrunk.text);
 }
 
 /* Shrinking may have renumbered the nodes since. */
 static void print_changes(FILE *out, const struct finding *f) {
     if (f->is_random_run) fputs("  found in: a random run of the fuzzer\n", out);
-    if (f->start == NULL) return;
+    if (f->start == nullptr) return;
     output_line(out,
                 f->changes[0] != 0 ? "  found near: " : "  found without any edit in: ", f->start);
     output_lines(out, "differences from it (with its node numbers)", f->changes);
@@ -279,7 +279,7 @@ static void print_text(FILE *out, const struct finding *f) {
     outcome_signature(&f->outcome, signature);
     const struct advice_context advice = advice_of(f, signature);
     const enum wording wording = advice.wording;
-    const bool is_shrunk = f->shrunk.failure != NULL;
+    const bool is_shrunk = f->shrunk.failure != nullptr;
     const bool shows_original = !is_shrunk || f->options->is_verbose;
     print_heading(out, &f->outcome, wording, !is_shrunk);
     if (is_shrunk) print_shrunk_run(f, &advice);
@@ -287,7 +287,7 @@ static void print_text(FILE *out, const struct finding *f) {
     if (shows_original) print_original_run(out, f, wording);
     print_changes(out, f);
     const struct mutant *mutant = mutant_find(f->impl->name);
-    if (mutant != NULL) output_line(out, "  injected bug: ", mutant->title);
+    if (mutant != nullptr) output_line(out, "  injected bug: ", mutant->title);
     if (finding_has_known_file(f->known) || (f->options->is_verbose && wording != WORDING_LAB)) {
         struct finding_known known;
         finding_relate_in(f->known, &f->outcome, f, &known);
@@ -297,7 +297,7 @@ static void print_text(FILE *out, const struct finding *f) {
     output_line(out, "  scenario:  ", f->scenario);
     output_line(out, "  report:    ", f->report);
     if (shows_original) output_line(out, "  saved run: ", f->saved_run);
-    if (finding_nondeterminism(f) != NULL) nondeterminism_print(finding_nondeterminism(f));
+    if (finding_nondeterminism(f) != nullptr) nondeterminism_print(finding_nondeterminism(f));
     print_reproduction(out, f);
     print_trace(f);
     advice_print_explain(f->options->program, signature);

@@ -11,7 +11,7 @@ void finding_print(const struct finding *f);
 char *finding_abridge(const char *scenario);
 /* The same without the blank lines, and those that repeat the finding or are about the original run. */
 char *finding_actions(const char *scenario);
-/* Prints the abridged scenario on stdout. NULL prints nothing. */
+/* Prints the abridged scenario on stdout. nullptr prints nothing. */
 void finding_print_scenario(const char *scenario);
 /* Prints both texts on stdout, after `indent`. */
 void finding_print_known(const char *indent, const struct finding_known *known);

@@ -18,7 +18,7 @@ enum { GITHUB_ANNOTATIONS_MAX = 10 };
 void github_show_finding(uint64_t nth, const struct finding *f);
 void github_show_scenario(enum output_format format, uint64_t nth,
                           const struct scenario_report *report);
-/* For a new finding of a shard, which `merge` has confirmed. `again` may be NULL. */
+/* For a new finding of a shard, which `merge` has confirmed. `again` may be nullptr. */
 void github_show_merged(enum output_format format, const char *signature, const char *text,
                         const char *again);
 /* Adds the tables of a campaign with --base to the step summary. */

@@ -447,7 +447,7 @@ void json_fields_print(FILE *out) {
           out);
     for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
         fprintf(out, "\n%s:\n", sections[i].heading);
-        for (const struct field *f = sections[i].rows; f->names != NULL; f++)
+        for (const struct field *f = sections[i].rows; f->names != nullptr; f++)
             fprintf(out, "  %-28s  %s\n", f->names, f->meaning);
     }
 }

@@ -25,7 +25,7 @@ static void write_xml_text(FILE *out, const char *text) {
         /* U+FFFE and U+FFFF. */
         bool is_excluded = length == 3 && at[0] == 0xef && at[1] == 0xbf && at[2] >= 0xbe;
         if (length == 0 || is_control || is_excluded) fputs("&#xfffd;", out);
-        else if (strchr("<>&\"", *at) != NULL) fprintf(out, "&#%u;", *at);
+        else if (strchr("<>&\"", *at) != nullptr) fprintf(out, "&#%u;", *at);
         else fwrite(at, 1, length, out);
     }
 }
@@ -45,30 +45,30 @@ static void end_case(struct junit *j) { fputs("</testcase>\n", j->cases); }
 struct case_failure {
     bool is_error;
     const char *type, *message;
-    const struct violation *unproved;  /* Its verdict begins the message; may be NULL. */
-    const char *place;                 /* The line before the message; NULL: none. */
-    const char *again;                 /* The command that repeats it; NULL: none. */
-    const struct violation *violation; /* Its evidence follows the message; may be NULL. */
-    const char *backtrace, *log_lines; /* May be NULL. */
-    const struct nondeterminism *nondeterminism; /* May be NULL. */
-    const char *unmet;                           /* As in struct finding_known; may be NULL. */
-    const char *shrunk_message; /* The details are those of this shrunk run; may be NULL. */
-    const char *scenario;       /* The text of the shrunk scenario; may be NULL. */
+    const struct violation *unproved;  /* Its verdict begins the message; may be nullptr. */
+    const char *place;                 /* The line before the message; nullptr: none. */
+    const char *again;                 /* The command that repeats it; nullptr: none. */
+    const struct violation *violation; /* Its evidence follows the message; may be nullptr. */
+    const char *backtrace, *log_lines; /* May be nullptr. */
+    const struct nondeterminism *nondeterminism; /* May be nullptr. */
+    const char *unmet;                           /* As in struct finding_known; may be nullptr. */
+    const char *shrunk_message; /* The details are those of this shrunk run; may be nullptr. */
+    const char *scenario;       /* The text of the shrunk scenario; may be nullptr. */
 };
 
 static void add_lines(struct text *t, const char *heading, const char *lines) {
-    if (lines != NULL && lines[0] != 0)
+    if (lines != nullptr && lines[0] != 0)
         text_add(t, "\n%s:\n%.*s", heading, (int)strlen(lines) - 1, lines);
 }
 
 static void write_line(FILE *out, const char *label, const char *text) {
-    if (text == NULL) return;
+    if (text == nullptr) return;
     fprintf(out, "\n%s", label);
     write_xml_text(out, text);
 }
 
 static void write_scenario(FILE *out, const char *scenario) {
-    if (scenario == NULL) return;
+    if (scenario == nullptr) return;
     char *actions = finding_actions(scenario);
     write_line(out, "shrunk scenario:\n", actions);
     free(actions);
@@ -80,26 +80,26 @@ static void add_case_failure(struct junit *j, const struct case_failure *f) {
     fprintf(j->cases, "\n   <%s type=\"", element);
     write_xml_text(j->cases, f->type);
     fputs("\" message=\"", j->cases);
-    if (f->unproved != NULL) fprintf(j->cases, "%s: ", violation_verdict(f->unproved));
+    if (f->unproved != nullptr) fprintf(j->cases, "%s: ", violation_verdict(f->unproved));
     write_xml_text(j->cases, f->message);
     fputs("\">", j->cases);
-    if (f->place != NULL) write_xml_text(j->cases, f->place);
-    if (f->place != NULL) fputc('\n', j->cases);
-    write_xml_text(j->cases, f->shrunk_message != NULL ? f->shrunk_message : f->message);
+    if (f->place != nullptr) write_xml_text(j->cases, f->place);
+    if (f->place != nullptr) fputc('\n', j->cases);
+    write_xml_text(j->cases, f->shrunk_message != nullptr ? f->shrunk_message : f->message);
     char details[3 * OUTPUT_COMMAND_MAX];
     struct text t = text_begin(details, sizeof details);
-    if (f->violation != NULL) finding_add_evidence(&t, f->violation);
+    if (f->violation != nullptr) finding_add_evidence(&t, f->violation);
     add_lines(&t, "last log lines", f->log_lines);
-    char *backtrace = f->backtrace != NULL ? backtrace_with_places(f->backtrace) : NULL;
+    char *backtrace = f->backtrace != nullptr ? backtrace_with_places(f->backtrace) : nullptr;
     add_lines(&t, "backtrace", backtrace);
     free(backtrace);
-    if (f->nondeterminism != NULL) nondeterminism_add_lines(&t, f->nondeterminism, "\n");
-    if (f->unmet != NULL && f->unmet[0] != 0)
+    if (f->nondeterminism != nullptr) nondeterminism_add_lines(&t, f->nondeterminism, "\n");
+    if (f->unmet != nullptr && f->unmet[0] != 0)
         text_add(&t, "\nnot the known finding: %.*s", (int)strlen(f->unmet) - 1, f->unmet);
     write_xml_text(j->cases, details);
-    if (f->violation != NULL) write_line(j->cases, CAUSE_LABEL, advice_cause(f->violation));
+    if (f->violation != nullptr) write_line(j->cases, CAUSE_LABEL, advice_cause(f->violation));
     write_scenario(j->cases, f->scenario);
-    if (f->shrunk_message != NULL)
+    if (f->shrunk_message != nullptr)
         write_line(j->cases, "before shrinking (other node numbers): ", f->message);
     write_line(j->cases, "again: ", f->again);
     fprintf(j->cases, "\n</%s>\n  ", element);
@@ -131,12 +131,12 @@ static void add_scenario_failure(struct junit *j, const struct scenario_report *
                                   .backtrace = r->description.backtrace,
                                   .log_lines = report->log_lines,
                                   .nondeterminism = report->nondeterminism,
-                                  .violation = is_of_check ? &r->play.violation : NULL});
+                                  .violation = is_of_check ? &r->play.violation : nullptr});
 }
 
 void junit_add_scenario(struct junit *j, const struct scenario_report *report) {
     begin_case(j, "scenario", report->path, report->result->seconds);
-    if (report->result->failure != NULL) add_scenario_failure(j, report);
+    if (report->result->failure != nullptr) add_scenario_failure(j, report);
     end_case(j);
 }
 
@@ -164,7 +164,7 @@ static bool is_of_check(const struct outcome *outcome) {
 
 static const struct violation *unproved_of(const struct outcome *outcome) {
     const struct violation *v = outcome_violation(outcome);
-    return violation_is_unproved(v) ? v : NULL;
+    return violation_is_unproved(v) ? v : nullptr;
 }
 
 /* The text describes the shrunk run, as the terminal does. The attributes describe the original run. */
@@ -182,8 +182,8 @@ static void add_finding(struct junit *j, const struct finding *f) {
                                   .type = outcome_name(&f->outcome),
                                   .message = text.message,
                                   .unproved = unproved_of(&f->outcome),
-                                  .place = shrunk != NULL ? NULL : place,
-                                  .shrunk_message = shrunk != NULL ? shrunk->sentence : NULL,
+                                  .place = shrunk != nullptr ? nullptr : place,
+                                  .shrunk_message = shrunk != nullptr ? shrunk->sentence : nullptr,
                                   .scenario = f->shrunk.text,
                                   .again = f->again,
                                   .violation = finding_violation(f),
@@ -201,14 +201,14 @@ static void begin_seed(struct junit *j, uint64_t seed) {
     char name[64];
     struct text t = text_begin(name, sizeof name);
     text_add(&t, "seed=%" PRIu64, seed);
-    if (tfind(name, &j->seeds, compare_names) != NULL)
+    if (tfind(name, &j->seeds, compare_names) != nullptr)
         text_add(&t, " (case %" PRIu64 ")", j->tests + 1);
     else exit_if_null(tsearch(exit_if_null(strdup(name)), &j->seeds, compare_names));
     begin_case(j, "random", name, 0);
 }
 
 static void end_seed(struct junit *j, const char *attached) {
-    if (attached != NULL) {
+    if (attached != nullptr) {
         fputs(" <system-out>[[ATTACHMENT|", j->cases);
         write_xml_text(j->cases, attached);
         fputs("]]</system-out>\n  ", j->cases);
@@ -219,24 +219,24 @@ static void end_seed(struct junit *j, const char *attached) {
 void junit_add_finding(struct junit *j, const struct finding *f) {
     begin_seed(j, f->outcome.seed);
     add_finding(j, f);
-    end_seed(j, f->report != NULL ? f->report : f->saved_run);
+    end_seed(j, f->report != nullptr ? f->report : f->saved_run);
 }
 
 void junit_add_merged(struct junit *j, const struct merged_finding *f, const char *unmet) {
     begin_seed(j, f->outcome.seed);
     add_case_failure(j, &(struct case_failure){.is_error = !is_of_check(&f->outcome),
                                                .type = outcome_name(&f->outcome),
-                                               .message = f->text != NULL ? f->text : f->signature,
+                                               .message = f->text != nullptr ? f->text : f->signature,
                                                .unproved = unproved_of(&f->outcome),
                                                .scenario = f->scenario,
                                                .unmet = unmet,
                                                .again = f->again});
-    end_seed(j, f->report != NULL ? f->report : f->saved_run);
+    end_seed(j, f->report != nullptr ? f->report : f->saved_run);
 }
 
 void junit_add_replay(struct junit *j, const char *path, const struct finding *f, double seconds) {
     begin_case(j, "saved", path, seconds);
-    if (f != NULL) add_finding(j, f);
+    if (f != nullptr) add_finding(j, f);
     end_case(j);
 }
 
@@ -271,7 +271,7 @@ void junit_add_campaign(struct junit *j, const struct campaign *campaign,
     if (campaign->shards > 1) text_add(&t, ", shard %u/%u", campaign->shard, campaign->shards);
     if (result->findings + result->known + result->undecided > 0) text_add(&t, ", all others");
     if (result->gaps > 0) text_add(&t, ", except %" PRIu64 " unfinished", result->gaps);
-    for (size_t i = 0; campaign->known != NULL && i < campaign->known->count; i++)
+    for (size_t i = 0; campaign->known != nullptr && i < campaign->known->count; i++)
         if (campaign->known->entries[i].count > 0) add_known(j, &campaign->known->entries[i]);
     if (result->undecided > 0) add_undecided(j, result);
     begin_case(j, "random", name, seconds);
@@ -285,7 +285,7 @@ void junit_add_fuzzed(struct junit *j, const struct finding *f) {
     outcome_signature(&f->outcome, signature);
     begin_case(j, "fuzzed", signature, 0);
     add_finding(j, f);
-    end_seed(j, f->report != NULL ? f->report : f->saved_run);
+    end_seed(j, f->report != nullptr ? f->report : f->saved_run);
 }
 
 void junit_add_fuzzing(struct junit *j, const struct known_list *known, uint64_t passed,
@@ -341,9 +341,9 @@ void junit_add_notices(struct junit *j, const struct verdict *verdict) {
 
 static void write_document(const struct junit *j, FILE *out) {
     char counts[200], stamp[32] = "";
-    time_t now = time(NULL);
+    time_t now = time(nullptr);
     struct tm utc;
-    if (gmtime_r(&now, &utc) != NULL) strftime(stamp, sizeof stamp, "%Y-%m-%dT%H:%M:%S", &utc);
+    if (gmtime_r(&now, &utc) != nullptr) strftime(stamp, sizeof stamp, "%Y-%m-%dT%H:%M:%S", &utc);
     snprintf(counts, sizeof counts,
              "tests=\"%" PRIu64 "\" failures=\"%" PRIu64 "\" errors=\"%" PRIu64 "\"", j->tests,
              j->failures, j->errors);
@@ -357,10 +357,10 @@ static void write_document(const struct junit *j, FILE *out) {
 
 bool junit_end(struct junit *j, const char *path, struct store_error *error) {
     struct store store;
-    if (fclose(j->cases) != 0) exit_if_null(NULL);
+    if (fclose(j->cases) != 0) exit_if_null(nullptr);
     FILE *out = store_open(&store, path, STORE_JUNIT, error);
-    if (out != NULL) write_document(j, out);
+    if (out != nullptr) write_document(j, out);
     free(j->text);
     tdestroy(j->seeds, free);
-    return out != NULL && store_close(&store, out, true, error);
+    return out != nullptr && store_close(&store, out, true, error);
 }

@@ -46,7 +46,7 @@ void junit_add_differential(struct junit *j, const struct differential *d);
 /* A test case for each notice. An error fails it; a warning skips it, which CI servers show. Afterwards a case
  * fails if the verdict does. */
 void junit_add_notices(struct junit *j, const struct verdict *verdict);
-/* A test case for a saved run, named by its path; `f` is NULL if it passed. */
+/* A test case for a saved run, named by its path; `f` is nullptr if it passed. */
 void junit_add_replay(struct junit *j, const char *path, const struct finding *f, double seconds);
 /* Writes the file atomically, and frees the memory. */
 bool junit_end(struct junit *j, const char *path, struct store_error *error);

@@ -11,12 +11,12 @@
 
 static const struct project {
     const char *source, *node;
-    const char *built; /* The output of the build; NULL: the node itself. */
+    const char *built; /* The output of the build; nullptr: the node itself. */
 } projects[] = {
-    {"node.c", "./libnode.so", NULL},  {"node.cpp", "./libnode.so", NULL},
-    {"node.go", "./libnode.so", NULL}, {"src/lib.rs", "target/debug/libnode.so", NULL},
-    {"node.py", "./node.py", NULL},    {"src/main/java", "./node.sh", "target/classes"},
-    {"node.sh", "./node.sh", NULL},    {"sample.server", "sample.server", NULL},
+    {"node.c", "./libnode.so", nullptr},  {"node.cpp", "./libnode.so", nullptr},
+    {"node.go", "./libnode.so", nullptr}, {"src/lib.rs", "target/debug/libnode.so", nullptr},
+    {"node.py", "./node.py", nullptr},    {"src/main/java", "./node.sh", "target/classes"},
+    {"node.sh", "./node.sh", nullptr},    {"sample.server", "sample.server", nullptr},
 };
 
 static bool is_before(struct timespec a, struct timespec b) {
@@ -49,18 +49,18 @@ static bool is_outdated(const char *node, const struct project *p, const char *b
 }
 
 static const struct project *find_project(void) {
-    if (!path_is_directory("scenarios")) return NULL;
+    if (!path_is_directory("scenarios")) return nullptr;
     for (const struct project *p = projects; p < projects + sizeof projects / sizeof *p; p++)
-        if (access(p->source, F_OK) == 0 && (p->built == NULL || access(p->node, F_OK) == 0))
+        if (access(p->source, F_OK) == 0 && (p->built == nullptr || access(p->node, F_OK) == 0))
             return p;
-    return NULL;
+    return nullptr;
 }
 
 void project_note_print(const char *node) {
     const struct project *p = find_project();
-    if (p == NULL) return;
-    const char *built = p->built != NULL ? p->built : p->node;
-    if (node == NULL)
+    if (p == nullptr) return;
+    const char *built = p->built != nullptr ? p->built : p->node;
+    if (node == nullptr)
         warning_print("options", "this tests the built-in Raft; for yours, add --node %s", p->node);
     else if (is_outdated(node, p, built))
         output_remark("note: %s is older than %s; build it again", built, p->source);
@@ -68,7 +68,7 @@ void project_note_print(const char *node) {
 
 void project_note_print_bundled(void) {
     const struct project *p = find_project();
-    if (p == NULL) return;
+    if (p == nullptr) return;
     warning_print("options",
                   "this tests the built-in Raft with the bundled scenarios; for yours, "
                   "add: scenarios --node %s",

@@ -39,7 +39,7 @@ static void print_result_json(const struct flag_result *r) {
     add_reason(&t, r);
     json_put_string(&w, "flag", r->flag->json);
     json_put_string(&w, "answer", answers[r->answer].json);
-    json_put_string(&w, "reason", t.length > 0 ? reason : NULL);
+    json_put_string(&w, "reason", t.length > 0 ? reason : nullptr);
     signature_put(&w, r->seeds > 0 ? r->failure : "");
     json_end_line(&w);
 }
@@ -48,8 +48,8 @@ static void print_declaration_json(const struct proposal *p, const char *code) {
     struct json_writer w = json_begin_line(stdout, "declaration");
     json_begin_array(&w, "capabilities");
     for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++)
-        if (flag->kind == FLAG_CAPABILITY && flag->json != NULL && host_flag_is_in(flag, p->flags))
-            json_put_string(&w, NULL, flag->json);
+        if (flag->kind == FLAG_CAPABILITY && flag->json != nullptr && host_flag_is_in(flag, p->flags))
+            json_put_string(&w, nullptr, flag->json);
     json_close(&w);
     json_put_lines(&w, "code", code);
     json_put_uint(&w, "failures", p->bare.findings.count + p->bare.tests.count + p->erratic.count);

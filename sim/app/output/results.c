@@ -13,10 +13,10 @@
 static struct junit junit;
 static bool has_ended;
 
-struct junit *results_junit(void) { return junit.cases != NULL ? &junit : NULL; }
+struct junit *results_junit(void) { return junit.cases != nullptr ? &junit : nullptr; }
 
 void results_begin(const struct common_options *o, const char *suite) {
-    if (o->junit != NULL) junit_begin(&junit, suite);
+    if (o->junit != nullptr) junit_begin(&junit, suite);
 }
 
 /* ---- findings ---- */
@@ -35,18 +35,18 @@ static void show_seed(const struct finding *f, struct finding_row *example) {
     static uint64_t signatures;
     const struct common_options *o = f->options;
     const struct signature *shrunk = f->shrunk.failure;
-    if (example != NULL) {
+    if (example != nullptr) {
         const struct outcome_text text = outcome_describe(&f->outcome);
-        finding_set(&example->message, shrunk != NULL ? shrunk->sentence : text.message);
+        finding_set(&example->message, shrunk != nullptr ? shrunk->sentence : text.message);
         finding_set(&example->cause, advice_cause(finding_violation(f)));
         finding_set(&example->again, f->again);
         finding_set(&example->report, f->report);
         finding_set(&example->scenario, f->shrunk.text);
         signatures++;
     }
-    const bool is_shown = example != NULL || f->saved_run != NULL;
+    const bool is_shown = example != nullptr || f->saved_run != nullptr;
     if (is_shown || o->format == OUTPUT_JSON) finding_print(f);
-    if (results_junit() != NULL) junit_add_finding(&junit, f);
+    if (results_junit() != nullptr) junit_add_finding(&junit, f);
     if (is_shown && github_is_wanted(o->is_github)) github_show_finding(signatures, f);
     if (ferror(stdout)) interrupt_signal = SIGPIPE; /* The reader of the output is gone. */
 }
@@ -54,7 +54,7 @@ static void show_seed(const struct finding *f, struct finding_row *example) {
 static void show_other(const struct finding *f, struct finding_row *example) {
     (void)example;
     finding_print(f);
-    if (results_junit() != NULL) junit_add_fuzzed(&junit, f);
+    if (results_junit() != nullptr) junit_add_fuzzed(&junit, f);
 }
 
 const struct finding_printer results_of_seeds = {write_report, show_seed},
@@ -84,8 +84,8 @@ static void print_notice(const struct notice *n, const struct common_options *o)
 
 static bool save_junit(const struct common_options *o, const struct verdict *v,
                        struct store_error *error) {
-    if (o->junit == NULL) return true;
-    if (results_junit() == NULL) junit_begin(&junit, "raftsim");
+    if (o->junit == nullptr) return true;
+    if (results_junit() == nullptr) junit_begin(&junit, "raftsim");
     junit_add_notices(&junit, v);
     return junit_end(&junit, o->junit, error);
 }

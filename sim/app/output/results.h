@@ -4,7 +4,7 @@
 
 #include "junit.h"
 
-/* Returns the cases for the file of --junit, or NULL without that option. */
+/* Returns the cases for the file of --junit, or nullptr without that option. */
 struct junit *results_junit(void);
 /* `suite` is as in struct junit. */
 void results_begin(const struct common_options *o, const char *suite);

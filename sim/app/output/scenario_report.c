@@ -25,10 +25,10 @@ static void print_seconds(uint64_t time_us) {
 static void print_expected(const struct job *job) {
     const struct statement *violation = scenario_find(job->scenario, FORM_VIOLATION);
     if (job->verdict == JOB_PASSED) return;
-    if (job->verdict == JOB_VIOLATED || violation != NULL)
+    if (job->verdict == JOB_VIOLATED || violation != nullptr)
         printf("reproduced the expected violation of %s; ",
                check_table[job->verdict == JOB_VIOLATED ? job->check : violation->word - 1u].name);
-    else if (scenario_find(job->scenario, FORM_DEATH) != NULL)
+    else if (scenario_find(job->scenario, FORM_DEATH) != nullptr)
         printf("reproduced the expected crash; ");
 }
 
@@ -36,7 +36,7 @@ static void print_expected(const struct job *job) {
  * the actions impossible. */
 static bool is_no_longer_reproduced(const struct scenario_report *report) {
     const struct job_result *r = report->result->failure;
-    if (r == NULL || r->has_died || report->job->verdict != JOB_AS_WRITTEN) return false;
+    if (r == nullptr || r->has_died || report->job->verdict != JOB_AS_WRITTEN) return false;
     if (!scenario_expects_failure(report->job->scenario)) return false;
     const enum form form = scenario_failed_statement(report)->form;
     if (r->play.outcome == PLAY_IMPOSSIBLE) return grammar_table[form].kind == KIND_ACTION;
@@ -46,23 +46,23 @@ static bool is_no_longer_reproduced(const struct scenario_report *report) {
 /* Says so if a kept test has failed in the way that it was kept for. */
 static void print_reproduced(const struct job *job, const struct job_result *r) {
     const char *signature = kept_test_signature(job->scenario), *name = outcome_name(&r->outcome);
-    if (signature == NULL || !r->has_finding || !kept_test_covers(name, signature)) return;
+    if (signature == nullptr || !r->has_finding || !kept_test_covers(name, signature)) return;
     if (r->play.outcome == PLAY_VIOLATED) printf("reproduced the violation of %s; ", name);
     else if (r->has_died) printf("reproduced the crash; ");
 }
 
 static void print_line(const struct scenario_report *report) {
     const struct batch_result *r = report->result;
-    printf("%s%s%s  ", output_style(stdout, r->failure == NULL ? STYLE_GOOD : STYLE_BAD),
-           r->failure == NULL ? "pass" : "FAIL", output_style(stdout, STYLE_PLAIN));
+    printf("%s%s%s  ", output_style(stdout, r->failure == nullptr ? STYLE_GOOD : STYLE_BAD),
+           r->failure == nullptr ? "pass" : "FAIL", output_style(stdout, STYLE_PLAIN));
     output_printable(stdout, report->path);
     printf(": ");
-    if (r->failure == NULL) print_expected(report->job);
+    if (r->failure == nullptr) print_expected(report->job);
     else print_reproduced(report->job, r->failure);
     if (is_no_longer_reproduced(report)) printf("the finding no longer reproduces; ");
     if (report->job->first != report->job->last)
         printf("%" PRIu64 " seed%s, ", r->runs, r->runs == 1 ? "" : "s");
-    if (r->failure == NULL && r->skipped > 0)
+    if (r->failure == nullptr && r->skipped > 0)
         printf("%u impossible action%s skipped, ", r->skipped, plural(r->skipped));
     printf("%" PRIu64 " step%s, ", r->steps, plural(r->steps));
     print_seconds(r->clock_us);
@@ -76,24 +76,24 @@ static void write_topic(const struct job_result *r, char topic[OUTCOME_SIGNATURE
 }
 
 static void print_commands(const struct scenario_report *report, const char *topic) {
-    if (report->again != NULL) {
+    if (report->again != nullptr) {
         printf("  reproduce: %s\n", report->again);
         puts("             add --trace to see every step, and --logs for the logs of the nodes");
     }
-    if (report->report_command != NULL) printf("  draw it:   %s\n", report->report_command);
+    if (report->report_command != nullptr) printf("  draw it:   %s\n", report->report_command);
     advice_print_explain(report->program, topic);
 }
 
 /* Another signature may be that of another bug. */
 static void print_kept_signature(const struct scenario *s, const char *topic) {
     const char *signature = kept_test_signature(s);
-    if (signature != NULL && strchr(signature, '/') != NULL && strcmp(signature, topic) != 0)
+    if (signature != nullptr && strchr(signature, '/') != nullptr && strcmp(signature, topic) != 0)
         output_line(stdout, "  the test was kept for another signature: ", signature);
 }
 
 static void print_failure(const struct scenario_report *report) {
     const struct job_result *r = report->result->failure;
-    const struct violation *v = report->traced != NULL ? report->traced : &r->play.violation;
+    const struct violation *v = report->traced != nullptr ? report->traced : &r->play.violation;
     enum wording wording = wording_of(report->job->impl->name);
     char line[STATEMENT_MAX], topic[OUTCOME_SIGNATURE_MAX];
     write_topic(r, topic);
@@ -115,8 +115,8 @@ static void print_failure(const struct scenario_report *report) {
     finding_print_backtrace(r->description.backtrace, report->is_verbose);
     printf("  seed %" PRIu64 ", node %s, step %" PRIu64 "\n", r->seed, report->job->impl->name,
            r->play.steps);
-    if (report->nondeterminism != NULL) nondeterminism_print(report->nondeterminism);
-    if (report->is_verbose && report->trace != NULL && report->trace->count > 0) {
+    if (report->nondeterminism != nullptr) nondeterminism_print(report->nondeterminism);
+    if (report->is_verbose && report->trace != nullptr && report->trace->count > 0) {
         printf("  last actions (--trace prints all of them):\n");
         trace_ring_print(report->trace, stdout);
     }
@@ -130,7 +130,7 @@ static void print_failure(const struct scenario_report *report) {
 /* ---- JSON ---- */
 
 void scenario_put_signature(struct json_writer *w, const struct job_result *r) {
-    finding_put_signature(w, r != NULL && r->has_finding ? &r->outcome : NULL);
+    finding_put_signature(w, r != nullptr && r->has_finding ? &r->outcome : nullptr);
 }
 
 static void put_failure(struct json_writer *w, const struct scenario_report *report) {
@@ -145,17 +145,17 @@ static void put_failure(struct json_writer *w, const struct scenario_report *rep
     t = text_begin(line, sizeof line);
     scenario_explain(report, &t);
     json_put_string(w, "text", line);
-    json_put_string(w, "check", v->is_found ? check_table[v->check].name : NULL);
+    json_put_string(w, "check", v->is_found ? check_table[v->check].name : nullptr);
     scenario_put_signature(w, r);
     json_put_string(w, "cause",
-                    explanation_cause_name(report->traced != NULL ? report->traced : v));
+                    explanation_cause_name(report->traced != nullptr ? report->traced : v));
     json_put_string(w, "again", report->again);
-    if (report->nondeterminism != NULL) nondeterminism_put(w, report->nondeterminism);
+    if (report->nondeterminism != nullptr) nondeterminism_put(w, report->nondeterminism);
     json_put_lines(w, "state", r->description.state);
-    if (report->logs != NULL && report->logs[0] != 0) json_put_lines(w, "logs", report->logs);
+    if (report->logs != nullptr && report->logs[0] != 0) json_put_lines(w, "logs", report->logs);
     finding_put_node_output(w, r->description.backtrace, report->log_lines);
     if (job_has_stalled(r)) json_put_lines(w, "waits_for", r->description.waits_for);
-    if (report->trace != NULL) trace_ring_put(report->trace, w, "trace");
+    if (report->trace != nullptr) trace_ring_put(report->trace, w, "trace");
 }
 
 static void print_json(const struct scenario_report *report) {
@@ -164,15 +164,15 @@ static void print_json(const struct scenario_report *report) {
     json_put_string(&w, "file", report->path);
     json_put_string(&w, "outcome", scenario_outcome(r->failure));
     json_put_uint(&w, "seeds", r->runs);
-    json_put_uint(&w, "seed", r->failure != NULL ? r->failure->seed : report->job->last);
+    json_put_uint(&w, "seed", r->failure != nullptr ? r->failure->seed : report->job->last);
     json_put_uint(&w, "steps", r->steps);
     json_put_uint(&w, "time_us", r->clock_us);
     json_put_double(&w, "seconds", r->seconds, 3);
     json_put_string(&w, "node", report->job->impl->name);
     if (report->campaign_seeds > 0) json_put_uint(&w, "campaign_seeds", report->campaign_seeds);
-    if (report->missed_case != NULL) json_put_string(&w, "missed_case", report->missed_case);
-    if (r->failure != NULL) put_failure(&w, report);
-    if (report->verdict != NULL) claims_put(&w, report->verdict, &r->judged.cases);
+    if (report->missed_case != nullptr) json_put_string(&w, "missed_case", report->missed_case);
+    if (r->failure != nullptr) put_failure(&w, report);
+    if (report->verdict != nullptr) claims_put(&w, report->verdict, &r->judged.cases);
     json_end_line(&w);
 }
 
@@ -183,7 +183,7 @@ static void print_campaign(const struct scenario_report *report) {
     text_add(&t, "a campaign of %" PRIu64 " seed%s does not find its bug either",
              report->campaign_seeds, plural(report->campaign_seeds));
     output_line(stdout, "  ", line);
-    if (report->missed_case == NULL) return;
+    if (report->missed_case == nullptr) return;
     t = text_begin(line, sizeof line);
     text_add(&t,
              "its run has no case in which %s; unless the fix prevents that, the test is out of "
@@ -205,9 +205,9 @@ void scenario_report_print(enum output_format format, const struct scenario_repo
         print_json(report);
     } else {
         print_line(report);
-        if (report->result->failure == NULL) print_campaign(report);
-        if (report->result->failure != NULL) print_failure(report);
-        else if (report->verdict != NULL) print_claims(report);
+        if (report->result->failure == nullptr) print_campaign(report);
+        if (report->result->failure != nullptr) print_failure(report);
+        else if (report->verdict != nullptr) print_claims(report);
     }
     fflush(stdout);
 }

@@ -5,7 +5,7 @@
 #include "search/triage/scenario_outcome.h"
 
 /* Writes the JSON members "signature" and "fields" for the violation, crash or hang that ended the
- * run. They are null if there was none, or if `result` is NULL. */
+ * run. They are null if there was none, or if `result` is nullptr. */
 void scenario_put_signature(struct json_writer *w, const struct job_result *result);
 
 void scenario_report_print(enum output_format format, const struct scenario_report *report);

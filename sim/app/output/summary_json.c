@@ -29,7 +29,7 @@ static void put_kinds(struct json_writer *w, const struct tally *t) {
         json_begin_array(w, "aim");
         for (uint32_t p = 0; p < profile_table[i].aim_count; p++)
             if (t->kinds[i].aim >> p & 1)
-                json_put_string(w, NULL, coverage_point_name(profile_table[i].aim[p]));
+                json_put_string(w, nullptr, coverage_point_name(profile_table[i].aim[p]));
         json_close(w);
         json_close(w);
     }
@@ -74,7 +74,7 @@ static void put_exempted_cases(struct json_writer *w, const struct exemption_cou
     json_begin_array(w, "signatures_partly_off");
     FOR_EACH_MESSAGE (i)
         if (exemption_cases_of(counts, i, EFFECT_OFF).count > 0)
-            json_put_string(w, NULL, message_signature(i).text);
+            json_put_string(w, nullptr, message_signature(i).text);
     json_close(w);
 }
 
@@ -100,7 +100,7 @@ static void put_entry(struct json_writer *w, const struct known_entry *e) {
     json_put_uint(w, "unrated_runs", e->unrated);
     if (e->is_reproduced) json_put_bool(w, "reproduced", true);
     json_begin_array(w, "seeds");
-    for (uint32_t i = 0; i < e->seed_count; i++) json_put_uint(w, NULL, e->seeds[i]);
+    for (uint32_t i = 0; i < e->seed_count; i++) json_put_uint(w, nullptr, e->seeds[i]);
     json_close(w);
     if (e->rate.seeds > 0) {
         json_begin_object(w, "rate");
@@ -116,9 +116,9 @@ static void put_entry(struct json_writer *w, const struct known_entry *e) {
 static void put_known_counts(struct json_writer *w, const struct known_list *list, uint64_t runs) {
     json_put_uint(w, "known", runs);
     json_begin_object(w, "known_entries");
-    for (size_t i = 0; list != NULL && i < list->count; i++) put_entry(w, &list->entries[i]);
+    for (size_t i = 0; list != nullptr && i < list->count; i++) put_entry(w, &list->entries[i]);
     json_close(w);
-    json_put_string(w, "rate_options", list != NULL ? list->options : NULL);
+    json_put_string(w, "rate_options", list != nullptr ? list->options : nullptr);
 }
 
 static void put_level(struct json_writer *w, const struct campaign *c) {
@@ -129,34 +129,34 @@ static void put_level(struct json_writer *w, const struct campaign *c) {
     if (off.has_messages) json_put_bool(w, "decodes_messages", true);
     json_begin_array(w, "checks_off");
     for (uint32_t i = 0; i < CHECK_COUNT; i++)
-        if (checks & check_bit(i)) json_put_string(w, NULL, check_table[i].name);
+        if (checks & check_bit(i)) json_put_string(w, nullptr, check_table[i].name);
     json_close(w);
     json_begin_array(w, "signatures_off");
     FOR_EACH_MESSAGE (i)
         if (off.is_off[i] && rules_off_applies(&off, i) &&
             !(checks & check_bit(message_table[i].check)))
-            json_put_string(w, NULL, message_signature(i).text);
+            json_put_string(w, nullptr, message_signature(i).text);
     json_close(w);
 }
 
 static void put_faults(struct json_writer *w, const struct campaign *c) {
     if (!node_facts(c->impl)->has_own_files || !node_may_crash(c->impl)) return;
     json_begin_array(w, "faults_off");
-    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
-        if (campaign_omits_fault(c, fault)) json_put_string(w, NULL, fault->field);
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != nullptr; fault++)
+        if (campaign_omits_fault(c, fault)) json_put_string(w, nullptr, fault->field);
     json_close(w);
 }
 
 static void put_slow_seeds(struct json_writer *w, const struct campaign_result *r) {
     json_begin_array(w, "slow_seeds");
-    for (uint32_t i = 0; i < r->slow_seed_count; i++) json_put_uint(w, NULL, r->slow_seeds[i].seed);
+    for (uint32_t i = 0; i < r->slow_seed_count; i++) json_put_uint(w, nullptr, r->slow_seeds[i].seed);
     json_close(w);
 }
 
 static void put_undecided(struct json_writer *w, const struct campaign_result *r) {
     json_put_uint(w, "undecided", r->undecided);
     if (r->undecided == 0) {
-        json_put_string(w, "first_undecided", NULL);
+        json_put_string(w, "first_undecided", nullptr);
         return;
     }
     json_begin_object(w, "first_undecided");
@@ -200,7 +200,7 @@ void summary_print_json(const struct summary *s, const struct verdict *v) {
     json_put_digest(&w, "digest", t->digest);
     json_put_bool(&w, "interrupted", r->is_interrupted);
     json_put_double(&w, "seconds", s->seconds, 3);
-    if (r->time_use != NULL) put_time_use(&w, r->time_use);
+    if (r->time_use != nullptr) put_time_use(&w, r->time_use);
     json_put_uint(&w, "killed", r->kills);
     json_put_bool(&w, "out_of_seeds", summary_is_out_of_seeds(s));
     if (c->until_covered > 0) json_put_bool(&w, "covered", r->is_covered);
@@ -218,7 +218,7 @@ void summary_print_json(const struct summary *s, const struct verdict *v) {
     for (uint32_t i = 0; i < c->option_overrides.count; i++)
         json_put_uint(&w, c->option_overrides.items[i].name, c->option_overrides.items[i].value);
     json_close(&w);
-    if (s->differential != NULL) differential_put(&w, s->differential);
+    if (s->differential != nullptr) differential_put(&w, s->differential);
     put_level(&w, c);
     put_faults(&w, c);
     put_coverage(&w, c, t);

@@ -92,7 +92,7 @@ static void print_sequences(FILE *out, const struct tally *t) {
 }
 
 void summary_print_known(FILE *out, const struct known_list *list) {
-    if (list == NULL) return;
+    if (list == nullptr) return;
     for (size_t i = 0; i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
         if (e->count == 0) continue;
@@ -185,7 +185,7 @@ void summary_print_settings(FILE *out, const struct summary *s) {
     for (uint32_t i = 0; i < c->option_overrides.count; i++)
         fprintf(out, ", %s %u", c->option_overrides.items[i].name,
                 c->option_overrides.items[i].value);
-    for (const struct node_need *need = node_needs; need->field != NULL; need++)
+    for (const struct node_need *need = node_needs; need->field != nullptr; need++)
         if (node_requires(c->impl, need->requirement))
             fprintf(out, ", %s %s", need->field,
                     setting_show(config_find(need->field), need->value));
@@ -201,12 +201,12 @@ static void print_totals(const struct summary *s, const struct verdict *v) {
     const struct campaign_result *r = s->result;
     struct output_buffer lines;
     FILE *out = output_buffer_begin(&lines);
-    if (s->differential != NULL) differential_print(out, s->differential, s->is_verbose);
+    if (s->differential != nullptr) differential_print(out, s->differential, s->is_verbose);
     else if (r->findings > 0 || s->has_counts || s->campaign->has_sequences) fputc('\n', out);
     summary_print_settings(out, s);
     summary_print_achieved(out, &r->tally);
     print_recovery(out, &r->tally.recovery);
-    if (r->time_use != NULL) print_time_use(out, r->time_use);
+    if (r->time_use != nullptr) print_time_use(out, r->time_use);
     summary_print_known(out, s->campaign->known);
     claims_print(out, v, s->is_verbose);
     output_buffer_print(&lines, stdout);
@@ -218,13 +218,13 @@ static void print_totals(const struct summary *s, const struct verdict *v) {
 static void repeat_headline(const struct summary *s) {
     if (s->groups->count != 1 || line_wrap_width(stdout) == SIZE_MAX) return;
     const char *message = s->groups->rows[0].message;
-    if (message != NULL)
+    if (message != nullptr)
         advice_print_line(wording_of(s->campaign->impl->name), "failed: ", message);
 }
 
 void summary_print(const struct summary *s, struct verdict *v, const struct common_options *o) {
     const struct tally *t = &s->result->tally;
-    if (github_is_wanted(o->is_github) && s->differential != NULL)
+    if (github_is_wanted(o->is_github) && s->differential != nullptr)
         github_show_differential(s->differential);
     if (!o->is_quiet && o->format == OUTPUT_TEXT) {
         if (s->has_counts) {
@@ -237,9 +237,9 @@ void summary_print(const struct summary *s, struct verdict *v, const struct comm
         if (s->campaign->has_sequences) print_sequences(stdout, t);
         print_totals(s, v);
     }
-    if (results_junit() != NULL)
+    if (results_junit() != nullptr)
         junit_add_campaign(results_junit(), s->campaign, s->result, s->seconds);
-    if (results_junit() != NULL && s->differential != NULL)
+    if (results_junit() != nullptr && s->differential != nullptr)
         junit_add_differential(results_junit(), s->differential);
     results_add_notices(o, v);
     if (!o->is_quiet && o->format == OUTPUT_JSON) summary_print_json(s, v);

@@ -65,7 +65,7 @@ static void relay(struct build *b) {
 static void show_progress(struct build *b, const char *subject, double seconds) {
     static const char mark[] = "step: ";
     const char *step = "";
-    for (const char *at = b->output; (at = strstr(at, mark)) != NULL;) step = at += strlen(mark);
+    for (const char *at = b->output; (at = strstr(at, mark)) != nullptr;) step = at += strlen(mark);
     char name[OUTPUT_TEXT_MAX];
     struct text t = text_begin(name, sizeof name);
     text_add_printable(&t, subject);
@@ -83,7 +83,7 @@ static void supervise(struct build *b, const char *subject) {
         subprocess_backoff(&pause_us);
         relay(b);
         if (interrupt_signal && !is_stopped) is_stopped = kill(-b->script.pid, SIGTERM) == 0;
-        if (subject != NULL && b->line.is_terminal && !b->is_in_line &&
+        if (subject != nullptr && b->line.is_terminal && !b->is_in_line &&
             progress_line_is_due(&b->line))
             show_progress(b, subject, clock_seconds() - began);
     }

@@ -13,8 +13,8 @@
 
 enum { BUILD_OUTPUT_SIZE = 4096 }; /* The scripts print only a few short lines. */
 
-/* `words` has the script's path first, and NULL last. `subject` names the build in the progress
- * line; NULL: no such line is shown. Returns the script's exit status, or EXIT_INTERRUPTED. */
+/* `words` has the script's path first, and nullptr last. `subject` names the build in the progress
+ * line; nullptr: no such line is shown. Returns the script's exit status, or EXIT_INTERRUPTED. */
 enum exit_code build_script_run(const char *const *words, const char *subject,
                                 char output[BUILD_OUTPUT_SIZE]);
 

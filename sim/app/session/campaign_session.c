@@ -34,7 +34,7 @@ static void print_summary(const struct common_options *o, const struct summary *
     for (size_t i = 0; i < s->groups->count; i++) findings += s->groups->rows[i].findings;
     const bool has_several =
         findings > 1 && o->format == OUTPUT_TEXT; /* They often are a few bugs. */
-    if (has_several && s->differential == NULL) {
+    if (has_several && s->differential == nullptr) {
         summary_print_groups(s->groups);
         if (findings > s->groups->count) puts("only the first finding of each signature is shown");
     }

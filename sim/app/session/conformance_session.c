@@ -28,7 +28,7 @@ static void explain_failure(const struct common_options *o, const struct node_te
     struct text reason = text_begin(out->reason, sizeof out->reason);
     struct text place = text_begin(out->place, sizeof out->place);
     struct text command = text_begin(out->command, sizeof out->command);
-    if (test->difference != NULL) {
+    if (test->difference != nullptr) {
         text_add(&reason, "nondeterminism: %s", test->difference);
         return;
     }
@@ -56,7 +56,7 @@ static void explain_failure(const struct common_options *o, const struct node_te
 static void print_known_line(const struct common_options *o, const struct job_result *r) {
     struct finding_known known;
     if (!finding_has_known_file(o->campaign.known) || !r->has_finding) return;
-    finding_relate_in(o->campaign.known, &r->outcome, NULL, &known);
+    finding_relate_in(o->campaign.known, &r->outcome, nullptr, &known);
     finding_print_known("      ", &known);
 }
 
@@ -74,13 +74,13 @@ static void print_failure(const struct common_options *o, const struct node_test
     enum wording wording = wording_of(test->job.impl->name);
     advice_print_line(wording, "      ", f->reason);
     if (is_first) finding_print_backtrace(test->result.description.backtrace, false);
-    if (test->hint != NULL) advice_print_line(wording, "      hint: ", test->hint);
+    if (test->hint != nullptr) advice_print_line(wording, "      hint: ", test->hint);
     if (test->result.play.outcome == PLAY_VIOLATED)
         advice_print_way_out(wording, "      note: ", &test->result.play.violation);
     if (f->command[0] != 0) printf("      reproduce: %s\n", f->command);
-    if (f->command[0] != 0 && test->verdict == NODE_TEST_FAILED && test->difference == NULL)
+    if (f->command[0] != 0 && test->verdict == NODE_TEST_FAILED && test->difference == nullptr)
         advice_print_keep("      ", o->program, f->path);
-    if (test->difference == NULL) print_known_line(o, &test->result);
+    if (test->difference == nullptr) print_known_line(o, &test->result);
 }
 
 static void print_test(const struct node_check *c, const struct node_test *test,
@@ -94,26 +94,26 @@ static void print_test(const struct node_check *c, const struct node_test *test,
                     [NODE_TEST_UNSUPPORTED] = {"skip", "not supported", STYLE_PLAIN}};
     static struct test_failure f;
     bool has_failed = test->verdict == NODE_TEST_FAILED;
-    bool has_signature = has_failed && test->difference == NULL;
+    bool has_signature = has_failed && test->difference == nullptr;
     bool has_reason = has_failed || test->setup == NODE_SETUP_FAILED;
     if (has_reason) explain_failure(o, test, &f);
     if (o->format == OUTPUT_JSON) {
         struct json_writer w = json_begin_line(stdout, "situation");
         json_put_string(&w, "shows", test->description);
         json_put_string(&w, "answer", verdicts[test->verdict].json);
-        json_put_string(&w, "reason", has_reason ? f.reason : NULL);
+        json_put_string(&w, "reason", has_reason ? f.reason : nullptr);
         json_put_string(&w, "needs", test->missing);
         json_put_string(&w, "hint", test->hint);
-        scenario_put_signature(&w, has_signature ? &test->result : NULL);
-        json_put_string(&w, "known", known != NULL ? known->reason : NULL);
-        json_put_string(&w, "again", has_reason && f.command[0] != 0 ? f.command : NULL);
+        scenario_put_signature(&w, has_signature ? &test->result : nullptr);
+        json_put_string(&w, "known", known != nullptr ? known->reason : nullptr);
+        json_put_string(&w, "again", has_reason && f.command[0] != 0 ? f.command : nullptr);
         json_end_line(&w);
-    } else if (known != NULL) {
+    } else if (known != nullptr) {
         if (o->is_verbose) printf("known %s\n", test->description);
     } else if (has_failed || o->is_verbose) {
         printf("%s%-4s%s  %s", output_style(stdout, verdicts[test->verdict].style),
                verdicts[test->verdict].label, output_style(stdout, STYLE_PLAIN), test->description);
-        if (test->missing != NULL) printf(": needs %s", test->missing);
+        if (test->missing != nullptr) printf(": needs %s", test->missing);
         putchar('\n');
         if (has_reason) print_failure(o, test, &f, c->verdict.counts.failed);
     }

@@ -52,7 +52,7 @@ static enum exit_code open_simulator(struct session *s, const char *name) {
             EXIT_USAGE, name,
             "cannot explore a node of host.h, because the model checker must copy the state "
             "of a node; use 'raftsim run' instead");
-    if (s->impl->save == NULL || s->impl->load == NULL)
+    if (s->impl->save == nullptr || s->impl->load == nullptr)
         return fail(EXIT_USAGE, name,
                     "cannot explore this node: the model checker needs save() and load() of "
                     "node.h, which it does not implement; use 'raftsim run' instead");
@@ -71,18 +71,18 @@ static enum exit_code open_start(struct session *s) {
     const char *path = s->own->scenario;
     struct scenario file;
     s->impl = o->campaign.impl;
-    if (path != NULL && !scenario_load(path, &file, stderr)) return EXIT_USAGE;
-    if (path != NULL) s->impl = node_of_scenario(o, path, &file);
-    enum exit_code code = s->impl == NULL ? EXIT_USAGE : open_simulator(s, s->impl->name);
-    if (code == EXIT_PASSED && path != NULL &&
+    if (path != nullptr && !scenario_load(path, &file, stderr)) return EXIT_USAGE;
+    if (path != nullptr) s->impl = node_of_scenario(o, path, &file);
+    enum exit_code code = s->impl == nullptr ? EXIT_USAGE : open_simulator(s, s->impl->name);
+    if (code == EXIT_PASSED && path != nullptr &&
         setup_read(&file, 1).settings.config.observe != OBSERVE_ALL)
         code = fail(EXIT_USAGE, path,
                     "cannot explore at a lowered level, because the model checker's states do not "
                     "hold what those checks remember; remove `set observe`");
     bool is_good = code == EXIT_PASSED &&
-                   (path != NULL ? initial_state_record(&s->simulator, &file, &s->start)
+                   (path != nullptr ? initial_state_record(&s->simulator, &file, &s->start)
                                  : initial_state_new(&s->simulator, s->own->nodes, &s->start));
-    if (path != NULL) scenario_free(&file);
+    if (path != nullptr) scenario_free(&file);
     if (code != EXIT_PASSED) return code;
     double hang_seconds = o->campaign.hang_seconds, limit = s->own->limits.seconds;
     if (limit > 0 && limit < hang_seconds) hang_seconds = limit;
@@ -219,7 +219,7 @@ static void shrink_counterexample(const struct session *s, const char *path, str
 static void report_failure(struct session *s, enum explore_end end, struct outcome *out) {
     static struct failure_scenarios files;
     static struct finding f;
-    char *text = NULL;
+    char *text = nullptr;
     finding_begin(&f, s->options, s->impl, "");
     snprintf(f.origin, sizeof f.origin, "found by the model checker at depth %u",
              s->explorer.depth + 1);
@@ -237,7 +237,7 @@ static void report_failure(struct session *s, enum explore_end end, struct outco
     /* Each trial of a hang would wait for its time limit, and the path is a shortest one already. */
     const bool has_hung = f.outcome.kind == OUTCOME_HUNG;
     if (is_saved && !has_hung) shrink_counterexample(s, files.shrunk_path, &f);
-    if (f.shrunk.text == NULL) f.shrunk.text = text;
+    if (f.shrunk.text == nullptr) f.shrunk.text = text;
     *out = f.outcome;
     finding_print(&f);
     finding_free(&f);
@@ -251,9 +251,9 @@ static void report_failure(struct session *s, enum explore_end end, struct outco
 static enum exit_code open_saved(struct session *s) {
     const char *path = s->own->resume_path;
     struct store_error error = {.text = "out of memory"};
-    if (path == NULL) return EXIT_PASSED;
+    if (path == nullptr) return EXIT_PASSED;
     s->about = explore_describe(&s->explorer, &s->start);
-    bool is_good = s->about != NULL && store_probe_file(path, STORE_UPDATE, &error) &&
+    bool is_good = s->about != nullptr && store_probe_file(path, STORE_UPDATE, &error) &&
                    (access(path, F_OK) != 0 || explore_load(&s->explorer, s->about, path, &error));
     return is_good ? EXIT_PASSED : fail(EXIT_USAGE, "--continue", error.text);
 }
@@ -264,7 +264,7 @@ static bool save_search(struct session *s, enum explore_end end) {
     struct store_error error;
     bool is_stopped = end == EXPLORE_DEPTH || end == EXPLORE_TIME || end == EXPLORE_MEMORY ||
                       end == EXPLORE_INTERRUPTED;
-    if (path == NULL || !is_stopped) return false;
+    if (path == nullptr || !is_stopped) return false;
     if (explore_save(&s->explorer, s->about, path, &error)) return true;
     verdict_add(&s->verdict, EXIT_INTERNAL, "output", "--continue: %s", error.text);
     return false;
@@ -290,7 +290,7 @@ static enum exit_code explore(struct session *s) {
     struct explore_limits limits = s->own->limits;
     limits.hang_seconds = o->campaign.hang_seconds;
     enum explore_end end = explore_run(&s->explorer, &limits);
-    crash_keep(NULL);
+    crash_keep(nullptr);
     double seconds = s->explorer.seconds = clock_seconds() - s->begin;
     progress_line_clear(&s->line);
     static struct outcome failure;

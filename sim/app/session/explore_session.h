@@ -6,11 +6,11 @@
 #include "search/triage/common_options.h"
 
 struct explore_options {
-    const char *scenario; /* The search begins where this file ends; NULL: in a new cluster. */
+    const char *scenario; /* The search begins where this file ends; nullptr: in a new cluster. */
     uint32_t nodes;       /* The size of that new cluster. */
     struct bounds bounds;
     struct explore_limits limits;
-    const char *resume_path; /* The file of --continue; NULL: none. */
+    const char *resume_path; /* The file of --continue; nullptr: none. */
 };
 
 enum exit_code explore_session_run(const struct common_options *o,

@@ -13,9 +13,9 @@ static void print_skipped_start(const struct common_options *o, const struct fuz
     results_begin(o, "fuzzing");
     for (size_t i = 0; i < starts->files.count; i++) {
         const char *path = starts->files.paths[i], *missing = starts->items[i].missing;
-        if (missing == NULL) continue;
+        if (missing == nullptr) continue;
         scenario_skip_print(o->format, path, o->campaign.impl->name, missing);
-        if (results_junit() != NULL) junit_add_skipped(results_junit(), path, missing);
+        if (results_junit() != nullptr) junit_add_skipped(results_junit(), path, missing);
     }
 }
 
@@ -78,7 +78,7 @@ static void print_fuzz_summary(const struct common_options *o, const struct fuzz
                                struct verdict *v) {
     const bool has_totals = v->code != EXIT_USAGE && !o->is_quiet;
     if (has_totals && o->format == OUTPUT_TEXT) print_settings(o, f, v);
-    if (results_junit() != NULL)
+    if (results_junit() != nullptr)
         junit_add_fuzzing(results_junit(), f->known, v->counts.passed, v->counts.seconds);
     results_add_notices(o, v);
     if (has_totals && o->format == OUTPUT_JSON) print_json(o, f, v);

@@ -19,7 +19,7 @@ static const struct {
 struct known_bug {
     const struct scenario *scenario;
     const struct known_bug_result *result;
-    const struct known_entry *known;  /* The entry of --known that accepts its failure, or NULL. */
+    const struct known_entry *known;  /* The entry of --known that accepts its failure, or nullptr. */
     char reason[OUTPUT_COMMAND_MAX];  /* For verdicts other than BUG_NOT_REPRODUCED. */
     char command[OUTPUT_COMMAND_MAX]; /* Replays the scenario. */
 };
@@ -31,11 +31,11 @@ static void explain_bug(const struct common_options *o, const char *node_name,
     struct text command = text_begin(bug->command, sizeof bug->command);
     struct batch_result result = {.failure = &r->played};
     struct scenario_report report = {.path = bug->result->path, .job = &r->job, .result = &result};
-    if (r->missing != NULL) text_add(&reason, "needs %s", r->missing);
+    if (r->missing != nullptr) text_add(&reason, "needs %s", r->missing);
     if (r->is_early) text_add(&reason, "an earlier failure intervened: ");
     if (r->has_other_bug) text_add(&reason, "another failure intervened: ");
-    if (r->assumption != NULL) text_add(&reason, "needs %s: ", r->assumption);
-    if (r->missing == NULL) scenario_explain(&report, &reason);
+    if (r->assumption != nullptr) text_add(&reason, "needs %s: ", r->assumption);
+    if (r->missing == nullptr) scenario_explain(&report, &reason);
     text_add_quoted(&command, o->program);
     text_add(&command, " replay ");
     text_add_quoted(&command, bug->result->path);
@@ -47,7 +47,7 @@ static void explain_bug(const struct common_options *o, const char *node_name,
 
 static const char *text_of(const struct scenario *s, enum form form) {
     const struct statement *line = scenario_find(s, form);
-    return line == NULL ? "" : scenario_text(s, line->name);
+    return line == nullptr ? "" : scenario_text(s, line->name);
 }
 
 static void print_bug(const struct known_bug *bug) {
@@ -63,7 +63,7 @@ static void print_bug(const struct known_bug *bug) {
     }
     if (verdict != BUG_NOT_REPRODUCED) output_line(stdout, "                ", bug->reason);
     if (known_bug_has_failed(bug->result)) printf("%16sreproduce: %s\n", "", bug->command);
-    if (bug->known != NULL) output_line(stdout, "                known: ", bug->known->reason);
+    if (bug->known != nullptr) output_line(stdout, "                known: ", bug->known->reason);
 }
 
 static void print_bug_json(const char *node_name, const struct known_bug *bug) {
@@ -73,9 +73,9 @@ static void print_bug_json(const char *node_name, const struct known_bug *bug) {
     json_put_string(&w, "bug", text_of(s, FORM_TITLE));
     json_put_string(&w, "section", text_of(s, FORM_REFERENCE));
     json_put_string(&w, "answer", bug_verdicts[verdict].json);
-    json_put_string(&w, "known", bug->known != NULL ? bug->known->reason : NULL);
-    json_put_string(&w, "reason", verdict == BUG_NOT_REPRODUCED ? NULL : bug->reason);
-    scenario_put_signature(&w, verdict == BUG_NOT_REPRODUCED ? NULL : &bug->result->played);
+    json_put_string(&w, "known", bug->known != nullptr ? bug->known->reason : nullptr);
+    json_put_string(&w, "reason", verdict == BUG_NOT_REPRODUCED ? nullptr : bug->reason);
+    scenario_put_signature(&w, verdict == BUG_NOT_REPRODUCED ? nullptr : &bug->result->played);
     json_put_string(&w, "scenario", bug->result->path);
     json_put_string(&w, "again", bug->command);
     json_put_string(&w, "node", node_name);
@@ -83,7 +83,7 @@ static void print_bug_json(const char *node_name, const struct known_bug *bug) {
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *found = &s->statements[i];
         if (found->form != FORM_FOUND) continue;
-        json_begin_object(&w, NULL);
+        json_begin_object(&w, nullptr);
         json_put_uint(&w, "year", found->count);
         json_put_string(&w, "system", scenario_text(s, found->name));
         json_put_string(&w, "address", scenario_text(s, found->value));

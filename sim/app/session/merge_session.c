@@ -40,8 +40,8 @@ static bool stem_in(const struct common_options *o, const char *name, char *path
 /* Only the shard had the shrunk scenario, from which it has proposed conditions. */
 static void relate(const struct merge *m, const struct merged_finding *f,
                    struct finding_known *out) {
-    finding_relate(m->input->known, f->signature, &f->outcome.result.circumstances, NULL, out);
-    if (f->known_line != NULL) snprintf(out->line, sizeof out->line, "%s", f->known_line);
+    finding_relate(m->input->known, f->signature, &f->outcome.result.circumstances, nullptr, out);
+    if (f->known_line != nullptr) snprintf(out->line, sizeof out->line, "%s", f->known_line);
 }
 
 /* Shows one finding for a group of `count`, and saves its scenario. */
@@ -66,8 +66,8 @@ static void show_group(const struct common_options *o, struct merge *m,
     }
     /* Without a base, the shard has annotated it. With one, only the merge has the verdict. */
     if (merge_has_base(m) && github_is_wanted(o->is_github))
-        github_show_merged(o->format, f->signature, f->text != NULL ? f->text : "", f->again);
-    if (f->scenario == NULL) return;
+        github_show_merged(o->format, f->signature, f->text != nullptr ? f->text : "", f->again);
+    if (f->scenario == nullptr) return;
     if (!stem_in(o, stem, path, &error) || !store_scenario(path, f->scenario, &error))
         report_error(m, "--out", &error);
     else if (is_text) output_line(stdout, "  scenario:  ", path);
@@ -109,17 +109,17 @@ static void save_page(const struct common_options *o, struct merge *m,
     static const struct store_name names[] = {{".html", STORE_OVERVIEW}, {0}};
     struct store_error error;
     char path[PATH_MAX];
-    struct json_object *record = NULL;
+    struct json_object *record = nullptr;
     if (m->finding_count == 0 && !campaign_record_exists(o->out_dir)) return;
     if (stem_in(o, "", path, &error) && store_choose_stem(path, names, &error) &&
         campaign_record_save(o->out_dir, summary, groups, &m->verdict, &error))
         record = campaign_record_load(o->out_dir, &error);
     struct campaign_page page = {.directory = o->out_dir, .record = record, .site = o->out_dir};
-    if (record != NULL) {
+    if (record != nullptr) {
         memcpy(path + strlen(path), ".html", sizeof ".html"); /* A free name fits. */
         page.name = strrchr(path, '/') + 1;
     }
-    const bool is_saved = record != NULL && campaign_page_save(&page, &error);
+    const bool is_saved = record != nullptr && campaign_page_save(&page, &error);
     json_object_put(record);
     if (m->finding_count == 0 && !is_saved) warning_print("output", "--out: %s", error.text);
     if (m->finding_count == 0) return;
@@ -128,7 +128,7 @@ static void save_page(const struct common_options *o, struct merge *m,
 }
 
 static void add_junit_cases(const struct merge *m) {
-    for (size_t i = 0; i < m->finding_count && results_junit() != NULL; i++) {
+    for (size_t i = 0; i < m->finding_count && results_junit() != nullptr; i++) {
         struct finding_known known;
         struct merged_finding f;
         merged_finding_load(&f, &m->findings[i]);
@@ -163,7 +163,7 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
     struct differential counts = {0};
     if (is_merged && merge_has_base(&m)) is_merged = differential_merge(&counts, &m);
     bool has_totals = is_merged && m.shard_count > 0;
-    const struct differential *differential = has_totals && merge_has_base(&m) ? &counts : NULL;
+    const struct differential *differential = has_totals && merge_has_base(&m) ? &counts : nullptr;
     if (has_totals)
         known_policy_apply_rates(o, &m.campaign, &m.result, &m.verdict, advise,
                                  &(struct advice){o, &m});
@@ -174,12 +174,12 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
                               .groups = &groups,
                               .differential = differential,
                               .build = m.build,
-                              .options = has_totals ? repro_options(&m.campaign) : NULL,
+                              .options = has_totals ? repro_options(&m.campaign) : nullptr,
                               .seconds = m.seconds,
                               .has_counts = o->has_coverage,
                               .is_verbose = o->is_verbose};
     if (has_totals) conclusion_draw(o, &summary, &m.verdict);
-    if (is_merged) save_page(o, &m, has_totals ? &summary : NULL, &groups);
+    if (is_merged) save_page(o, &m, has_totals ? &summary : nullptr, &groups);
     verdict_conclude(&m.verdict, o->warnings_are_errors);
     results_begin(o, "seeds");
     add_junit_cases(&m);

@@ -17,21 +17,21 @@ static void print_unreadable(const struct common_options *o, const char *path, c
     verdict_add(&own, EXIT_USAGE, "input", "%s", errors);
     if (o->format == OUTPUT_JSON) results_print_notice_json(own.notices);
     verdict_free(&own);
-    if (results_junit() != NULL) junit_add_unreadable(results_junit(), path, errors);
+    if (results_junit() != nullptr) junit_add_unreadable(results_junit(), path, errors);
 }
 
 static void print_skipped(const struct common_options *o, const char *path,
                           const struct node_impl *impl, const char *missing) {
     if (!o->is_quiet || o->format == OUTPUT_JSON)
         scenario_skip_print(o->format, path, impl->name, missing);
-    if (results_junit() != NULL) junit_add_skipped(results_junit(), path, missing);
+    if (results_junit() != nullptr) junit_add_skipped(results_junit(), path, missing);
 }
 
 static void print_finished(const struct common_options *o, const struct scenario_report *report,
                            const struct verdict *v) {
-    const bool has_failed = report->result->failure != NULL;
+    const bool has_failed = report->result->failure != nullptr;
     if (!o->is_quiet || has_failed) scenario_report_print(o->format, report);
-    if (results_junit() != NULL) junit_add_scenario(results_junit(), report);
+    if (results_junit() != nullptr) junit_add_scenario(results_junit(), report);
     if (has_failed && github_is_wanted(o->is_github))
         github_show_scenario(o->format, v->counts.failed, report);
 }
@@ -86,8 +86,8 @@ enum exit_code replay_session_saved_run(const struct common_options *o, const ch
     if (has_failed && o->format == OUTPUT_TEXT && !o->is_quiet &&
         strcmp(outcome_describe(&f.outcome).outcome, file.saved_run.outcome) == 0)
         puts("reproduced the finding of the saved run");
-    if ((has_failed || has_passed) && results_junit() != NULL)
-        junit_add_replay(results_junit(), path, has_failed ? &f : NULL, v->counts.seconds);
+    if ((has_failed || has_passed) && results_junit() != nullptr)
+        junit_add_replay(results_junit(), path, has_failed ? &f : nullptr, v->counts.seconds);
     finding_free(&f);
     run_file_close(&file);
     return results_end(o, v);

@@ -6,7 +6,6 @@
 #ifndef BYTES_H
 #define BYTES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

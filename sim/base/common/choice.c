@@ -40,7 +40,7 @@ static void set_probability(struct choices *c, uint32_t label, uint32_t probabil
     uint64_t bit = (uint64_t)1 << label % 64;
     c->u.random.probabilities.by_label[label] = probability;
     c->asked[label / 64] |= bit;
-    if (probability == CHOICE_NEVER && c->record == NULL) c->asked[label / 64] &= ~bit;
+    if (probability == CHOICE_NEVER && c->record == nullptr) c->asked[label / 64] &= ~bit;
 }
 
 void choices_random(struct choices *c, uint64_t seed,

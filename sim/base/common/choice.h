@@ -6,7 +6,6 @@
 #define CHOICE_H
 
 #include <assert.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -69,7 +68,7 @@ struct choices {
     uint32_t step_origin;             /* Random: the step from which the phases count. */
     bool is_exhausted; /* Replay, bytes: the source has run out; its answers are 0. */
     bool has_diverged; /* Replay: the run asked for another choice than the recorded one. */
-    struct choice_list *record; /* The list that records each choice; NULL: none. */
+    struct choice_list *record; /* The list that records each choice; nullptr: none. */
     union {
         struct {
             uint64_t state;
@@ -128,7 +127,7 @@ static inline uint32_t choice_take(struct choices *c, enum choice_label label, u
                                    uint32_t bound) {
     if (bound <= 1 || !(c->asked[label / 64] >> label % 64 & 1)) return 0;
     uint32_t value = c->next(c, label, subject, bound);
-    if (c->record != NULL) {
+    if (c->record != nullptr) {
         if (c->record->count < c->record->capacity)
             c->record->items[c->record->count] =
                 (struct choice){(uint16_t)label, subject, bound, value};

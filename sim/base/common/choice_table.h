@@ -7,7 +7,6 @@
 #ifndef CHOICE_TABLE_H
 #define CHOICE_TABLE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum choice_kind {

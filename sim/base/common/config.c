@@ -63,9 +63,9 @@ void config_set(struct cluster_config *config, const struct config_field *field,
 }
 
 const struct config_field *config_find(const char *name) {
-    for (const struct config_field *field = config_fields; field->name != NULL; field++)
+    for (const struct config_field *field = config_fields; field->name != nullptr; field++)
         if (strcmp(field->name, name) == 0) return field;
-    return NULL;
+    return nullptr;
 }
 
 const struct config_field *config_end(const struct config_field *range, size_t end) {
@@ -87,12 +87,12 @@ const char *config_problem(const struct cluster_config *config) {
         return "election-min is not below election-max";
     if (config->nodes + config->spares > CONFIG_NODES_MAX) return "nodes plus spares exceed 63";
     if (config->reserve > config->spares) return "reserve is above spares";
-    if (config->lease_us == 0) return NULL;
+    if (config->lease_us == 0) return nullptr;
     if (config->check_quorum != CONFIG_OPTION_ALL) return "lease needs check-quorum on all nodes";
     /* A tenth is left for clocks that run at different rates (D 6.4.1). */
     if ((uint64_t)config->lease_us * 11 / 10 >= config->election_us_min)
         return "lease plus a tenth must be below election-min";
-    return NULL;
+    return nullptr;
 }
 
 /* A margin of a tenth covers the greatest drift. A smaller margin is enough if it covers the drift
@@ -132,5 +132,5 @@ const char *config_liveness_problem(const struct cluster_config *config) {
         return "latency or sync is too slow for election-min, so liveness cannot be checked";
     if (!has_timely_snapshots(config))
         return "a snapshot has too many chunks, so liveness cannot be checked";
-    return NULL;
+    return nullptr;
 }

@@ -3,7 +3,6 @@
 #ifndef CONFIG_H
 #define CONFIG_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -59,7 +58,7 @@ enum config_kind {
 struct config_field {
     const char *name, *help;
     size_t offset;            /* The offset of the member in struct cluster_config. */
-    const char *const *words; /* The names of the values from 0 to `max`, or NULL. */
+    const char *const *words; /* The names of the values from 0 to `max`, or nullptr. */
     enum config_kind kind;
     uint32_t min, max;
     uint32_t initial; /* The default in scenarios. */
@@ -77,14 +76,14 @@ enum {
  * row without a name. */
 extern const struct config_field config_fields[];
 
-/* Returns NULL if there is no such setting. */
+/* Returns nullptr if there is no such setting. */
 const struct config_field *config_find(const char *name);
 /* Returns the field of a range's minimum (end 0) or maximum (end 1). */
 const struct config_field *config_end(const struct config_field *range, size_t end);
 uint32_t config_get(const struct cluster_config *config, const struct config_field *field);
 void config_set(struct cluster_config *config, const struct config_field *field, uint32_t value);
 
-/* Returns NULL if the configuration is valid. Otherwise it returns the reason, which is valid until
+/* Returns nullptr if the configuration is valid. Otherwise it returns the reason, which is valid until
  * the next call. */
 const char *config_problem(const struct cluster_config *config);
 
@@ -100,7 +99,7 @@ uint64_t config_least_election_us(const struct cluster_config *c);
 /* The time that a snapshot takes to arrive, with the slowest round trip for each chunk. */
 uint64_t config_snapshot_us(const struct cluster_config *config);
 
-/* Returns NULL if a correct cluster with this configuration must make progress. Otherwise it returns
+/* Returns nullptr if a correct cluster with this configuration must make progress. Otherwise it returns
  * the reason, a literal: Raft stays safe with any timing, but is live only if heartbeats and round
  * trips are short compared with the election timeout (5.6). */
 const char *config_liveness_problem(const struct cluster_config *config);

@@ -37,7 +37,7 @@ static const char *const labels[COVERAGE_POINT_COUNT] = {
 
 const char *coverage_point_label(enum coverage_point event) {
     assert(event < COVERAGE_POINT_COUNT);
-    return labels[event] != NULL ? labels[event] : point_names[event];
+    return labels[event] != nullptr ? labels[event] : point_names[event];
 }
 
 #define COVERAGE_POINT_NEEDS(point, name, needs) (needs),

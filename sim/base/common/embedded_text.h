@@ -3,7 +3,7 @@
 #ifndef EMBEDDED_TEXT_H
 #define EMBEDDED_TEXT_H
 
-/* An array of these ends with an element whose name is NULL. */
+/* An array of these ends with an element whose name is nullptr. */
 struct embedded_text {
     const char *name, *text;
 };

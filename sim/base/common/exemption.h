@@ -39,7 +39,7 @@ uint64_t exemption_uses(const struct exemption_counts *counts, enum exemption_id
 /* The cases of one rule that were exempted. */
 struct exempted_cases {
     uint64_t count;
-    const struct exemption *most_used; /* NULL if the count is 0. */
+    const struct exemption *most_used; /* nullptr if the count is 0. */
 };
 /* Counts the uses of the exemptions whose effect is `least` or a later one. */
 struct exempted_cases exemption_cases_of(const struct exemption_counts *counts,

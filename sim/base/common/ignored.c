@@ -44,12 +44,12 @@ bool ignored_covers(const struct ignored *list, unsigned message, unsigned varia
 static const char *append(struct ignored *list, struct ignored_signature item) {
     if (list->count == IGNORED_MAX) return "at most 16 signatures can be ignored";
     list->items[list->count++] = item;
-    return NULL;
+    return nullptr;
 }
 
 static const char *add(struct ignored *list, struct ignored_signature item) {
     if (item.message == IGNORED_OUTSIDE_PAPER)
-        return ignored_selects_paper(list) ? NULL : append(list, item);
+        return ignored_selects_paper(list) ? nullptr : append(list, item);
     if (!ignored_allows(item.message))
         return "that message is no early warning and no rule about availability; see 'raftsim list "
                "ignorable'";
@@ -57,7 +57,7 @@ static const char *add(struct ignored *list, struct ignored_signature item) {
         item.variant == VARIANT_ANOMALY_REPEATED)
         return "a run cannot continue after the final reads that select this variant; ignore the "
                "whole signature, or make the variant a known finding";
-    return ignored_covers(list, item.message, item.variant) ? NULL : append(list, item);
+    return ignored_covers(list, item.message, item.variant) ? nullptr : append(list, item);
 }
 
 bool ignored_has(const struct ignored *list, const struct violation *v) {
@@ -66,7 +66,7 @@ bool ignored_has(const struct ignored *list, const struct violation *v) {
 
 bool ignored_add(struct ignored *list, const struct violation *v) {
     const struct ignored_signature item = {(uint16_t)v->message, (uint16_t)v->variant};
-    return v->is_found && !ignored_has(list, v) && add(list, item) == NULL;
+    return v->is_found && !ignored_has(list, v) && add(list, item) == nullptr;
 }
 
 void ignored_join(struct ignored *list, const struct ignored *more) {

@@ -5,7 +5,6 @@
 #ifndef IGNORED_H
 #define IGNORED_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct text;
@@ -45,7 +44,7 @@ bool ignored_has(const struct ignored *list, const struct violation *v);
 bool ignored_add(struct ignored *list, const struct violation *v);
 /* Adds as many as fit. */
 void ignored_join(struct ignored *list, const struct ignored *more);
-/* Adds CHECK/MESSAGE or CHECK/MESSAGE@VARIANT. Returns NULL, or a literal that says why it cannot. */
+/* Adds CHECK/MESSAGE or CHECK/MESSAGE@VARIANT. Returns nullptr, or a literal that says why it cannot. */
 const char *ignored_parse(struct ignored *list, const char *signature);
 
 void ignored_add_signature(struct text *out, struct ignored_signature item);

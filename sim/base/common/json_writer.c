@@ -10,18 +10,18 @@
 
 __attribute__((format(printf, 2, 0))) static void emit_list(struct json_writer *w,
                                                             const char *format, va_list args) {
-    if (w->file != NULL) vfprintf(w->file, format, args);
-    else if (w->text != NULL) text_add_list(w->text, format, args);
+    if (w->file != nullptr) vfprintf(w->file, format, args);
+    else if (w->text != nullptr) text_add_list(w->text, format, args);
 }
 
 /* Most pieces need no format, and copying them is much faster than printf. */
 static void emit_bytes(struct json_writer *w, const char *bytes, size_t size) {
-    if (w->file != NULL) fwrite_unlocked(bytes, 1, size, w->file);
-    else if (w->text != NULL) text_add_bytes(w->text, bytes, size);
+    if (w->file != nullptr) fwrite_unlocked(bytes, 1, size, w->file);
+    else if (w->text != nullptr) text_add_bytes(w->text, bytes, size);
 }
 
 static inline void emit(struct json_writer *w, char c) {
-    if (w->file != NULL) putc_unlocked(c, w->file);
+    if (w->file != nullptr) putc_unlocked(c, w->file);
     else emit_bytes(w, &c, 1);
 }
 
@@ -41,7 +41,7 @@ static void emit_string(struct json_writer *w, const char *string, size_t size) 
         const bool is_quoted = *at == '"' || *at == '\\';
         const bool is_coded = w->keeps_bytes ? (unsigned char)*at < ' '
                                              : text_is_unsafe(string, at) ||
-                                                   (w->is_in_html && strchr("<>&", *at) != NULL);
+                                                   (w->is_in_html && strchr("<>&", *at) != nullptr);
         if (length > 0 && !is_quoted && !is_coded) {
             at += length;
             continue;
@@ -55,10 +55,10 @@ static void emit_string(struct json_writer *w, const char *string, size_t size) 
 }
 
 static void begin_value(struct json_writer *w, const char *key) {
-    assert((key != NULL) == (w->depth > 0 && w->closers[w->depth - 1] == '}'));
+    assert((key != nullptr) == (w->depth > 0 && w->closers[w->depth - 1] == '}'));
     if (w->needs_comma) emit(w, ',');
     w->needs_comma = w->depth > 0;
-    if (key == NULL) return;
+    if (key == nullptr) return;
     emit_string(w, key, strlen(key));
     emit(w, ':');
 }
@@ -83,8 +83,8 @@ void json_close(struct json_writer *w) {
 
 struct json_writer json_begin_line(FILE *file, const char *type) {
     struct json_writer w = {.file = file};
-    json_begin_object(&w, NULL);
-    if (type != NULL) json_put_string(&w, "type", type);
+    json_begin_object(&w, nullptr);
+    if (type != nullptr) json_put_string(&w, "type", type);
     return w;
 }
 
@@ -103,7 +103,7 @@ void json_put_raw(struct json_writer *w, const char *key, const char *format, ..
 
 void json_put_string(struct json_writer *w, const char *key, const char *string) {
     begin_value(w, key);
-    if (string == NULL) emit_bytes(w, "null", strlen("null"));
+    if (string == nullptr) emit_bytes(w, "null", strlen("null"));
     else emit_string(w, string, strlen(string));
 }
 
@@ -111,7 +111,7 @@ void json_put_lines(struct json_writer *w, const char *key, const char *text) {
     json_begin_array(w, key);
     while (*text != 0) {
         size_t length = strcspn(text, "\n");
-        begin_value(w, NULL);
+        begin_value(w, nullptr);
         emit_string(w, text, length);
         text += length + (text[length] != 0);
     }
@@ -119,10 +119,10 @@ void json_put_lines(struct json_writer *w, const char *key, const char *text) {
 }
 
 void json_put_base64(struct json_writer *w, const char *key, const void *bytes, size_t size) {
-    assert(w->text == NULL);
+    assert(w->text == nullptr);
     begin_value(w, key);
     emit(w, '"');
-    if (w->file != NULL) base64_write(w->file, bytes, size);
+    if (w->file != nullptr) base64_write(w->file, bytes, size);
     emit(w, '"');
 }
 
@@ -143,7 +143,7 @@ void json_put_uint(struct json_writer *w, const char *key, uint64_t number) {
 
 void json_put_double(struct json_writer *w, const char *key, double number, int decimals) {
     if (isfinite(number)) json_put_raw(w, key, "%.*f", decimals, number);
-    else json_put_string(w, key, NULL);
+    else json_put_string(w, key, nullptr);
 }
 
 void json_put_bool(struct json_writer *w, const char *key, bool value) {

@@ -3,10 +3,10 @@
  *     struct json_writer w = json_begin_line(stdout, "summary");   {"type":"summary"
  *     json_put_uint(&w, "runs", 2);                                ,"runs":2
  *     json_begin_array(&w, "seeds");                               ,"seeds":[
- *     json_put_uint(&w, NULL, 7);                                  7
+ *     json_put_uint(&w, nullptr, 7);                                  7
  *     json_end_line(&w);                                           ]}\n
  *
- * Each value has a key inside an object, and the key NULL anywhere else. Keys and strings may hold
+ * Each value has a key inside an object, and the key nullptr anywhere else. Keys and strings may hold
  * any bytes: invalid UTF-8 becomes U+FFFD, and bytes for which text_is_unsafe() holds are escaped.
  * Write errors are left in the stream (ferror) or the buffer (is_cut). */
 #ifndef JSON_WRITER_H
@@ -35,12 +35,12 @@ void json_begin_array(struct json_writer *w, const char *key);
 /* Closes the innermost open object or array. */
 void json_close(struct json_writer *w);
 
-/* Starts one record of JSON Lines: an object whose first member is "type", unless that is NULL. */
+/* Starts one record of JSON Lines: an object whose first member is "type", unless that is nullptr. */
 struct json_writer json_begin_line(FILE *file, const char *type);
 /* Closes every open container and ends the line. */
 void json_end_line(struct json_writer *w);
 
-/* Writes null if the string is NULL. */
+/* Writes null if the string is nullptr. */
 void json_put_string(struct json_writer *w, const char *key, const char *string);
 /* Writes an array with one string for each line of the text. */
 void json_put_lines(struct json_writer *w, const char *key, const char *text);

@@ -37,26 +37,26 @@ enum { REFUSAL_COUNT = sizeof refusals / sizeof refusals[0] };
 const char *limit_of_error(int number) {
     for (size_t i = 0; number != 0 && i < REFUSAL_COUNT; i++)
         if (refusals[i].number == number) return refusals[i].words;
-    return NULL;
+    return nullptr;
 }
 
 const char *limit_of_text(const char *text) {
-    for (size_t i = 0; text != NULL && i < REFUSAL_COUNT; i++)
-        if (strcasestr(text, refusals[i].words) != NULL) return refusals[i].words;
-    return NULL;
+    for (size_t i = 0; text != nullptr && i < REFUSAL_COUNT; i++)
+        if (strcasestr(text, refusals[i].words) != nullptr) return refusals[i].words;
+    return nullptr;
 }
 
 const char *limit_advice(const char *limit) {
-    for (size_t i = 0; limit != NULL && i < REFUSAL_COUNT; i++)
+    for (size_t i = 0; limit != nullptr && i < REFUSAL_COUNT; i++)
         if (strncmp(limit, refusals[i].words, LIMIT_TEXT_SIZE) == 0) return refusals[i].advice;
-    return NULL;
+    return nullptr;
 }
 
 /* ---- the limit of a run ---- */
 
 void limit_note(const char *limit) {
-    if (limit == NULL) return;
-    if (noted[0] == 0 || (limit_advice(noted) != NULL && limit_advice(limit) == NULL))
+    if (limit == nullptr) return;
+    if (noted[0] == 0 || (limit_advice(noted) != nullptr && limit_advice(limit) == nullptr))
         snprintf(noted, LIMIT_TEXT_SIZE, "%s", limit);
 }
 
@@ -67,20 +67,20 @@ void limit_forget(void) {
     if (noted[0] != 0) noted[0] = 0;
 }
 
-void limit_keep(char buffer[LIMIT_TEXT_SIZE]) { noted = buffer != NULL ? buffer : own; }
+void limit_keep(char buffer[LIMIT_TEXT_SIZE]) { noted = buffer != nullptr ? buffer : own; }
 
 /* A node that has crashed may have overwritten the phrase. */
 void limit_append(char *message, size_t size, const char *limit) {
     if (limit[0] == 0) return;
     const char *advice = limit_advice(limit);
     const size_t room =
-        sizeof " ()" + (advice != NULL ? strlen(advice) : strlen(LIMIT_WORDS) + LIMIT_TEXT_SIZE);
+        sizeof " ()" + (advice != nullptr ? strlen(advice) : strlen(LIMIT_WORDS) + LIMIT_TEXT_SIZE);
     size_t length = strnlen(message, size - room);
     while (length > 0 && (message[length] & 0xc0) == 0x80) length--; /* Inside a character. */
     char phrase[LIMIT_TEXT_SIZE];
     snprintf(phrase, sizeof phrase, "%.*s", LIMIT_TEXT_SIZE - 1, limit);
     struct text t = text_begin(message + length, size - length);
-    text_add(&t, " (%s", advice != NULL ? advice : LIMIT_WORDS);
-    if (advice == NULL) text_add_printable(&t, phrase);
+    text_add(&t, " (%s", advice != nullptr ? advice : LIMIT_WORDS);
+    if (advice == nullptr) text_add_printable(&t, phrase);
     text_add(&t, ")");
 }

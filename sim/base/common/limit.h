@@ -19,20 +19,20 @@
 
 enum { LIMIT_TEXT_SIZE = 48 };
 
-/* `limit` is a phrase such as "256 open files". A run keeps the first one, and prefers any to a refused call. NULL
+/* `limit` is a phrase such as "256 open files". A run keeps the first one, and prefers any to a refused call. nullptr
  * changes nothing. */
 void limit_note(const char *limit);
 /* Returns that phrase, or "". */
 const char *limit_noted(void);
 /* Begins a new run. */
 void limit_forget(void);
-/* Keeps the phrase in this buffer from now on, where it can outlive a crash. NULL: in its own. */
+/* Keeps the phrase in this buffer from now on, where it can outlive a crash. nullptr: in its own. */
 void limit_keep(char buffer[LIMIT_TEXT_SIZE]);
 
-/* These return the limit of a refused call, if the errno or the text is that of one, and otherwise NULL. The text may be NULL. */
+/* These return the limit of a refused call, if the errno or the text is that of one, and otherwise nullptr. The text may be nullptr. */
 const char *limit_of_error(int number);
 const char *limit_of_text(const char *text);
-/* Returns a sentence that names the error and the ways out, or NULL unless the limit is that of a refused call. */
+/* Returns a sentence that names the error and the ways out, or nullptr unless the limit is that of a refused call. */
 const char *limit_advice(const char *limit);
 
 /* Appends the limit to a message, which it shortens if necessary. An empty limit changes nothing. */

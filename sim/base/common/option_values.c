@@ -24,13 +24,13 @@ const char *option_values_set(struct option_values *list, const char *name, uint
     }
     *item = (struct option_value){.value = (uint32_t)value};
     memcpy(item->name, name, strlen(name) + 1);
-    return NULL;
+    return nullptr;
 }
 
 const char *option_values_parse(struct option_values *list, const char *name, const char *value) {
     uint64_t number = 0;
     const char *end = parse_number(value, UINT32_MAX, &number);
-    return option_values_set(list, name, end != NULL && *end == 0 ? number : UINT64_MAX);
+    return option_values_set(list, name, end != nullptr && *end == 0 ? number : UINT64_MAX);
 }
 
 bool option_values_get(const struct option_values *list, const char *name, uint32_t *value) {

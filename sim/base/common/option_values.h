@@ -26,7 +26,7 @@ struct option_values {
 /* A name starts with a lower-case letter, continues with those, digits and '-', and fits its array. */
 bool option_name_is_valid(const char *name);
 
-/* Adds or replaces a value. Returns NULL, or why it cannot be stored. */
+/* Adds or replaces a value. Returns nullptr, or why it cannot be stored. */
 const char *option_values_set(struct option_values *list, const char *name, uint64_t value);
 /* The same for a value that is given as text. */
 const char *option_values_parse(struct option_values *list, const char *name, const char *value);

@@ -17,9 +17,9 @@
 #define NOTE_MARK "note of raftsim: "
 #define DETAIL_MARK "detail of raftsim: "
 
-/* Returns what follows the mark, or NULL if the line does not begin with it. */
+/* Returns what follows the mark, or nullptr if the line does not begin with it. */
 static inline const char *panic_text_after(const char *line, const char *mark) {
-    return strncmp(line, mark, strlen(mark)) == 0 ? line + strlen(mark) : NULL;
+    return strncmp(line, mark, strlen(mark)) == 0 ? line + strlen(mark) : nullptr;
 }
 
 /* Returns the line after this one, which is empty at the end of the text. */

@@ -3,17 +3,16 @@
 #ifndef PARSE_H
 #define PARSE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Parses the decimal number at the start of the text, and returns the rest of the text. Returns
- * NULL if there is no number, or one above `max`. */
+ * nullptr if there is no number, or one above `max`. */
 const char *parse_number(const char *text, uint64_t max, uint64_t *out);
 
 /* Parses "A..B" with A <= B, or "A". */
 bool parse_range(const char *text, uint64_t max, uint64_t *first, uint64_t *last);
 
-/* A list of units ends with one whose name is NULL. The name "" allows a plain number. */
+/* A list of units ends with one whose name is nullptr. The name "" allows a plain number. */
 struct unit {
     const char *name;
     uint32_t factor; /* The size of the unit in base units. */

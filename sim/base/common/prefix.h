@@ -2,7 +2,6 @@
 #ifndef PREFIX_H
 #define PREFIX_H
 
-#include <stdbool.h>
 #include <string.h>
 
 static inline bool starts_with(const char *text, const char *prefix) {

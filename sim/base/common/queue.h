@@ -8,7 +8,6 @@
 #ifndef QUEUE_H
 #define QUEUE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { QUEUE_MAX = 4096 };

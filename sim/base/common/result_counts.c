@@ -70,9 +70,9 @@ static void copy_printable(char *out, size_t size, const char *text) {
 }
 
 void result_counts_note(struct result_counts *counts, const char *name, const char *error) {
-    struct result_count item = {.successes = error == NULL, .failures = error != NULL};
+    struct result_count item = {.successes = error == nullptr, .failures = error != nullptr};
     copy_printable(item.name, sizeof item.name, name);
-    if (error != NULL && error[0] != 0) {
+    if (error != nullptr && error[0] != 0) {
         item.errors[0].count = 1;
         copy_printable(item.errors[0].text, sizeof item.errors[0].text, error);
     }
@@ -94,10 +94,10 @@ static const char *find_warning(const struct result_count *item) {
         {RESULT_FINAL_CALL, "an own operation succeeded at no node after the faults"}};
     for (size_t i = 0; i < RESULT_WARNING_COUNT; i++)
         if (strcmp(warnings[i].name, item->name) == 0) return warnings[i].text;
-    return NULL;
+    return nullptr;
 }
 
-bool result_is_warning(const struct result_count *item) { return find_warning(item) != NULL; }
+bool result_is_warning(const struct result_count *item) { return find_warning(item) != nullptr; }
 
 void result_warnings_add(struct result_warnings *sum, const struct result_count *items,
                          uint32_t count) {

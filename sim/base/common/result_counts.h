@@ -2,7 +2,6 @@
 #ifndef RESULT_COUNTS_H
 #define RESULT_COUNTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct text;
@@ -32,7 +31,7 @@ struct result_counts {
     struct result_count items[RESULT_OPERATIONS_MAX]; /* They are sorted by name. */
 };
 
-/* `error` is NULL for a success. Both texts are made printable. */
+/* `error` is nullptr for a success. Both texts are made printable. */
 void result_counts_note(struct result_counts *counts, const char *name, const char *error);
 void result_counts_add(struct result_counts *sum, const struct result_count *item);
 void result_counts_merge(struct result_counts *sum, const struct result_counts *counts);

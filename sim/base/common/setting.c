@@ -42,12 +42,12 @@ const char *setting_parse_time(const char *text, uint64_t max_us, uint64_t *time
     return parse_quantity(text, &time_units[1], max_us, time_us);
 }
 
-/* Returns the text after the number and its unit; NULL if they are malformed or out of range. */
+/* Returns the text after the number and its unit; nullptr if they are malformed or out of range. */
 static const char *parse_amount(const struct config_field *field, const char *text, uint32_t *out) {
     uint64_t amount = 0;
     const char *end = parse_quantity(text, kinds[field->kind].units, field->max, &amount);
     *out = (uint32_t)amount;
-    return amount >= field->min ? end : NULL;
+    return amount >= field->min ? end : nullptr;
 }
 
 /* Higher ids are rejected, because n9 would silently select n1 as well. */
@@ -56,8 +56,8 @@ static bool parse_nodes(const char *text, uint32_t *mask) {
     if (*mask != 0 || strcmp(text, "off") == 0) return true;
     for (;; text++) {
         uint64_t id;
-        text = *text == 'n' ? parse_number(text + 1, MASK_BITS, &id) : NULL;
-        if (text == NULL || id == 0) return false;
+        text = *text == 'n' ? parse_number(text + 1, MASK_BITS, &id) : nullptr;
+        if (text == nullptr || id == 0) return false;
         *mask |= 1u << id % MASK_BITS;
         if (*text != ',') return *text == 0;
     }
@@ -65,10 +65,10 @@ static bool parse_nodes(const char *text, uint32_t *mask) {
 
 static bool parse_value(const struct config_field *field, const char *text, uint32_t *out) {
     if (field->kind == CONFIG_NODES && parse_nodes(text, out)) return true;
-    for (*out = 0; field->words != NULL && *out <= field->max; ++*out)
+    for (*out = 0; field->words != nullptr && *out <= field->max; ++*out)
         if (strcmp(text, field->words[*out]) == 0) return true;
     const char *end = parse_amount(field, text, out);
-    return end != NULL && *end == 0;
+    return end != nullptr && *end == 0;
 }
 
 static void assign(const struct config_field *field, uint32_t value, struct settings *out) {
@@ -79,9 +79,9 @@ static void assign(const struct config_field *field, uint32_t value, struct sett
 static bool apply_times(const struct config_field *range, const char *text, struct settings *out) {
     uint32_t low, high;
     text = parse_amount(range, text, &low);
-    if (text == NULL || strncmp(text, "..", 2) != 0) return false;
+    if (text == nullptr || strncmp(text, "..", 2) != 0) return false;
     text = parse_amount(range, text + 2, &high);
-    if (text == NULL || *text != 0 || high < low) return false;
+    if (text == nullptr || *text != 0 || high < low) return false;
     /* config_problem() needs election timeouts that differ, so a single one spans a microsecond. */
     if (high == low && range->offset == offsetof(struct cluster_config, election_us_min)) high++;
     if (high > range->max) return false;
@@ -127,7 +127,7 @@ bool setting_apply(const struct config_field *field, uint32_t node, const char *
 
 void setting_print_time(uint64_t time_us, struct text *out) {
     const struct unit *unit = &time_units[1];
-    while (time_us > 0 && unit[1].name != NULL && time_us % unit[1].factor == 0) unit++;
+    while (time_us > 0 && unit[1].name != nullptr && time_us % unit[1].factor == 0) unit++;
     text_add(out, "%llu%s", (unsigned long long)(time_us / unit->factor), unit->name);
 }
 
@@ -183,7 +183,7 @@ const char *setting_show(const struct config_field *field, uint32_t value) {
 void setting_print_valid(const struct config_field *field, struct text *out) {
     if (field->kind == CONFIG_NODES) {
         text_add(out, "on|off|n1,n3");
-    } else if (field->words != NULL) {
+    } else if (field->words != nullptr) {
         for (uint32_t i = 0; i <= field->max; i++)
             text_add(out, "%s%s", i > 0 ? "|" : "", field->words[i]);
         if (field->kind == CONFIG_DISK) text_add(out, "|auto|manual");

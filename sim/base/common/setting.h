@@ -28,7 +28,7 @@ struct settings setting_defaults(void);
 bool setting_apply(const struct config_field *field, uint32_t node, const char *value,
                    struct settings *out, struct text *problem);
 
-/* Parses a time that must have a unit, and returns the rest of the text; NULL if there is none. */
+/* Parses a time that must have a unit, and returns the rest of the text; nullptr if there is none. */
 const char *setting_parse_time(const char *text, uint64_t max_us, uint64_t *time_us);
 
 /* Appends the value that the setting has in the configuration. */

@@ -9,9 +9,9 @@ static void (*own_handler)(const char *purpose);
 void shortage_set_handler(void (*handler)(const char *purpose)) { own_handler = handler; }
 
 /* Exit handlers are skipped, because a node may be in the midst of a call. */
-_Noreturn void shortage_exit(const char *purpose) {
+[[noreturn]] void shortage_exit(const char *purpose) {
     enum { EXIT_INTERNAL = 5 };
-    if (own_handler != NULL) own_handler(purpose);
+    if (own_handler != nullptr) own_handler(purpose);
     fflush(stdout);
     fprintf(stderr, "raftsim: cannot %s: out of memory\n", purpose);
     _Exit(EXIT_INTERNAL);
@@ -19,6 +19,6 @@ _Noreturn void shortage_exit(const char *purpose) {
 
 void *shortage_realloc(void *memory, size_t size, const char *purpose) {
     void *moved = realloc(memory, size);
-    if (moved == NULL) shortage_exit(purpose);
+    if (moved == nullptr) shortage_exit(purpose);
     return moved;
 }

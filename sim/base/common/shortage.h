@@ -8,9 +8,9 @@
 #include <stddef.h>
 
 /* Prints "raftsim: cannot PURPOSE: out of memory", and exits with the code of an internal error. */
-_Noreturn void shortage_exit(const char *purpose);
+[[noreturn]] void shortage_exit(const char *purpose);
 
-/* Like realloc(), but it calls shortage_exit() instead of returning NULL. REQUIRES: size > 0. */
+/* Like realloc(), but it calls shortage_exit() instead of returning nullptr. REQUIRES: size > 0. */
 void *shortage_realloc(void *memory, size_t size, const char *purpose);
 
 /* Makes shortage_exit() call this function instead, which must not return. */

@@ -1,4 +1,4 @@
 /* simulated_libc.c - the variable of simulated_libc.h. */
 #include "simulated_libc.h"
 
-_Thread_local struct simulated_libc *simulated_libc_current;
+thread_local struct simulated_libc *simulated_libc_current;

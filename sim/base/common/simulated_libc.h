@@ -17,7 +17,7 @@ struct simulated_libc {
     const char *called; /* The name of the function that has read this last; a literal. */
 };
 
-/* Borrowed. NULL: this thread runs raftsim's own code, or belongs to the runtime of a library. */
-extern _Thread_local struct simulated_libc *simulated_libc_current;
+/* Borrowed. nullptr: this thread runs raftsim's own code, or belongs to the runtime of a library. */
+extern thread_local struct simulated_libc *simulated_libc_current;
 
 #endif

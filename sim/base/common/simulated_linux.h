@@ -2,7 +2,6 @@
 #ifndef SIMULATED_LINUX_H
 #define SIMULATED_LINUX_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The settings of config_table.h that describe a machine. A node of threaded.h has only zeros. */

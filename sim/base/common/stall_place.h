@@ -15,20 +15,19 @@
 #ifndef STALL_PLACE_H
 #define STALL_PLACE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 
 enum { STALL_PLACE_FLAG = 1 << 30, STALL_PLACE_SIZE = 400 };
 
 static inline bool stall_place_is_quotable(const char *place) {
-    return *place != 0 && strlen(place) < STALL_PLACE_SIZE && strpbrk(place, "\"\\\n") == NULL;
+    return *place != 0 && strlen(place) < STALL_PLACE_SIZE && strpbrk(place, "\"\\\n") == nullptr;
 }
 
-/* Returns the place in a log line of a node; NULL: it has none that a scenario could quote. */
+/* Returns the place in a log line of a node; nullptr: it has none that a scenario could quote. */
 static inline const char *stall_place_in(const char *line) {
-    const char *in = strstr(line, "stall of ") == line ? strstr(line, " in ") : NULL;
-    if (in == NULL || !stall_place_is_quotable(in)) return NULL;
+    const char *in = strstr(line, "stall of ") == line ? strstr(line, " in ") : nullptr;
+    if (in == nullptr || !stall_place_is_quotable(in)) return nullptr;
     return in + strlen(" in ");
 }
 

@@ -10,7 +10,6 @@
 #define STORE_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 
@@ -31,7 +30,7 @@ struct store_error {
  * STORE_UPDATE. Anything but a regular file is ignored. */
 void store_spare(const char *input);
 
-/* Returns a stream to the temporary file, or NULL. On an error no file is left behind. */
+/* Returns a stream to the temporary file, or nullptr. On an error no file is left behind. */
 FILE *store_open(struct store *s, const char *path, enum store_kind kind,
                  struct store_error *error);
 /* Closes the stream. It replaces the target if `is_complete` and no write has failed; otherwise it

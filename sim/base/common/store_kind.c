@@ -15,7 +15,7 @@ struct kind_row {
     /* A file of this kind begins with `head`, and contains `mark` if there is one. Without a head,
      * only the seal distinguishes it from a user's file. */
     const char *head, *mark;
-    const char *seal, *seal_end; /* Before SEAL_WORDS, and after the checksum; NULL: no seal. */
+    const char *seal, *seal_end; /* Before SEAL_WORDS, and after the checksum; nullptr: no seal. */
     bool can_stream;
 };
 
@@ -57,7 +57,7 @@ static const struct kind_row rows[STORE_KIND_COUNT] = {
 };
 
 bool store_kind_can_stream(enum store_kind kind) { return rows[kind].can_stream; }
-bool store_kind_is_sealed(enum store_kind kind) { return rows[kind].seal != NULL; }
+bool store_kind_is_sealed(enum store_kind kind) { return rows[kind].seal != nullptr; }
 
 void store_kind_seal(enum store_kind kind, const char *bytes, size_t size,
                      char seal[STORE_SEAL_SIZE]) {
@@ -72,7 +72,7 @@ bool store_kind_is_seal(const char *comment) {
 }
 
 static bool contains(const char *bytes, size_t size, const char *text) {
-    return memmem(bytes, size, text, strlen(text)) != NULL;
+    return memmem(bytes, size, text, strlen(text)) != nullptr;
 }
 
 static bool has_any_seal(enum store_kind kind, const char *bytes, size_t size) {
@@ -93,11 +93,11 @@ static bool has_intact_seal(enum store_kind kind, const char *bytes, size_t size
 
 const char *store_kind_refusal(enum store_kind kind, const char *bytes, size_t size) {
     const struct kind_row *row = &rows[kind];
-    if (size == 0) return NULL;
-    const char *head = row->head != NULL ? row->head : "";
+    if (size == 0) return nullptr;
+    const char *head = row->head != nullptr ? row->head : "";
     if (size < strlen(head) || memcmp(bytes, head, strlen(head)) != 0) return row->refusal;
-    if (row->mark != NULL && !contains(bytes, size, row->mark)) return row->refusal;
-    if (row->seal != NULL && has_any_seal(kind, bytes, size))
-        return has_intact_seal(kind, bytes, size) ? NULL : "it has been edited";
-    return row->head != NULL ? NULL : row->refusal;
+    if (row->mark != nullptr && !contains(bytes, size, row->mark)) return row->refusal;
+    if (row->seal != nullptr && has_any_seal(kind, bytes, size))
+        return has_intact_seal(kind, bytes, size) ? nullptr : "it has been edited";
+    return row->head != nullptr ? nullptr : row->refusal;
 }

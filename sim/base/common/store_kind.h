@@ -5,7 +5,6 @@
 #ifndef STORE_KIND_H
 #define STORE_KIND_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Each kind needs a case in tests/cli/user_files. */
@@ -30,7 +29,7 @@ enum store_kind {
 
 enum { STORE_SEAL_SIZE = 128 };
 
-/* Returns NULL if a file with these bytes may be replaced by one of the kind, or else why not. */
+/* Returns nullptr if a file with these bytes may be replaced by one of the kind, or else why not. */
 const char *store_kind_refusal(enum store_kind kind, const char *bytes, size_t size);
 /* True if the kind may also go to a device, a pipe or a standard stream. */
 bool store_kind_can_stream(enum store_kind kind);

@@ -133,7 +133,7 @@ static void add_substitution(struct text *t, const char *word) {
     while (end > word && end[-1] == '\n') end--;
     text_add(t, "\"$(printf '");
     for (const char *at = word; at < end; at++)
-        if (text_is_unsafe(word, at) || strchr("'\"\\%", *at) != NULL || (at == word && *at == '-'))
+        if (text_is_unsafe(word, at) || strchr("'\"\\%", *at) != nullptr || (at == word && *at == '-'))
             text_add(t, "\\%03o", (unsigned char)*at);
         else text_add(t, "%c", *at);
     text_add(t, "')\"");
@@ -160,7 +160,7 @@ void text_add_quoted(struct text *t, const char *word) {
 void text_add_file_name(struct text *t, const char *word, size_t max) {
     for (size_t i = 0; word[i] != 0 && i < max; i++) {
         bool is_first = i == 0 && (*word == '-' || *word == '.');
-        bool is_safe = strchr(file_letters, word[i]) != NULL && !is_first;
+        bool is_safe = strchr(file_letters, word[i]) != nullptr && !is_first;
         text_add(t, "%c", is_safe ? word[i] : '_');
     }
 }

@@ -2,8 +2,6 @@
 #ifndef VARIANT_H
 #define VARIANT_H
 
-#include <stdbool.h>
-
 #include "property_ids.h" /* See property_ids.in. */
 
 /* It separates a variant from the rest of its signature. No other part of a violation's signature

@@ -123,7 +123,7 @@ static const char *string_of(const struct rendering *r, uint32_t name) {
 }
 
 static bool is_set(const struct rendering *r, uint32_t name) {
-    if (field_table[name].type == FIELD_TEXT) return string_of(r, name) != NULL;
+    if (field_table[name].type == FIELD_TEXT) return string_of(r, name) != nullptr;
     return number_of(r, name) != 0;
 }
 
@@ -213,7 +213,7 @@ static bool is_later(uint64_t step, uint64_t other) {
 
 struct evidence *violation_add_evidence(struct violation *v, uint64_t step, uint32_t node,
                                         const char *format, ...) {
-    if (v->evidence_count == EVIDENCE_MAX) return NULL;
+    if (v->evidence_count == EVIDENCE_MAX) return nullptr;
     char line[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(line, sizeof line);
     va_list arguments;
@@ -222,7 +222,7 @@ struct evidence *violation_add_evidence(struct violation *v, uint64_t step, uint
     va_end(arguments);
     text_mark_cut(&t, "...");
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
-        if (step == 0 && e->step == 0 && !e->is_fault && strcmp(e->text, line) == 0) return NULL;
+        if (step == 0 && e->step == 0 && !e->is_fault && strcmp(e->text, line) == 0) return nullptr;
     struct evidence *e = &v->evidence[v->evidence_count++];
     for (; e > v->evidence && is_later(e[-1].step, step); e--) *e = e[-1];
     *e = (struct evidence){.step = step, .node = node};
@@ -252,7 +252,7 @@ void evidence_add_packet(struct text *t, const struct evidence *e) {
 static const char *find_text(const struct violation *v, size_t offset) {
     for (const struct violation_field *f = v->fields; f < v->fields + v->field_count; f++)
         if (field_table[f->name].offset == offset) return v->strings + f->value;
-    return NULL;
+    return nullptr;
 }
 
 const char *violation_waiting_for(const struct violation *v) {
@@ -287,25 +287,25 @@ bool variant_is_of(enum variant_id variant, unsigned message) {
 /* A signature is one word of a known-findings file, so it has no spaces, slashes or wildcards. */
 static void add_word(struct text *t, const char *word, size_t length) {
     for (size_t i = 0; i < length; i++) {
-        bool is_plain = isalnum((unsigned char)word[i]) || strchr("_.:-", word[i]) != NULL;
+        bool is_plain = isalnum((unsigned char)word[i]) || strchr("_.:-", word[i]) != nullptr;
         text_add(t, "%c", is_plain ? word[i] : '-');
     }
 }
 
 static const char *find_part(const char *kind) {
     const char *mark = strstr(kind, KIND_FUNCTION_MARK);
-    return mark != NULL ? mark : strstr(kind, KIND_ERROR_MARK);
+    return mark != nullptr ? mark : strstr(kind, KIND_ERROR_MARK);
 }
 
 static void add_kind(struct text *t, const char *kind) {
     enum { PART_MAX = 80 };
-    for (const char *part = kind, *end; part != NULL;) {
+    for (const char *part = kind, *end; part != nullptr;) {
         end = find_part(part);
-        const size_t length = end != NULL ? (size_t)(end - part) : strlen(part);
+        const size_t length = end != nullptr ? (size_t)(end - part) : strlen(part);
         const bool is_function = part != kind && strncmp(part, "in ", strlen("in ")) == 0;
         text_add(t, "/");
         add_word(t, part, length < PART_MAX || is_function ? length : PART_MAX);
-        part = end != NULL ? end + strlen(KIND_PART_MARK) : NULL;
+        part = end != nullptr ? end + strlen(KIND_PART_MARK) : nullptr;
     }
 }
 
@@ -317,9 +317,9 @@ void violation_set_blocked_call(struct violation *v, const char *name) {
 void violation_add_signature(struct text *t, const struct violation *v) {
     const char *waiting_for = violation_waiting_for(v);
     text_add(t, "%s/%s", check_table[v->check].name, message_table[v->message].id);
-    if (waiting_for != NULL) text_add(t, "/%s", waiting_for);
+    if (waiting_for != nullptr) text_add(t, "/%s", waiting_for);
     const char *kind = find_text(v, offsetof(struct violation_fields, kind));
-    if (kind != NULL && kind[0] != 0) add_kind(t, kind);
+    if (kind != nullptr && kind[0] != 0) add_kind(t, kind);
     if (v->blocked_call[0] != 0)
         text_add(t, VARIANT_SEPARATOR VARIANT_BLOCKED "%s", v->blocked_call);
     else if (v->variant != VARIANT_NONE)
@@ -347,13 +347,13 @@ void violation_put_nodes(struct json_writer *w, const char *key, const struct vi
     json_begin_array(w, key);
     for (const struct violation_field *f = v->fields; f < v->fields + v->field_count; f++)
         if (field_table[f->name].type == FIELD_NODE && f->value != 0)
-            json_put_uint(w, NULL, f->value);
+            json_put_uint(w, nullptr, f->value);
     json_close(w);
 }
 
 static void put_unless_zero(struct json_writer *w, const char *key, uint64_t value) {
     if (value != 0) json_put_uint(w, key, value);
-    else json_put_string(w, key, NULL);
+    else json_put_string(w, key, nullptr);
 }
 
 const char *violation_verdict(const struct violation *v) {
@@ -383,8 +383,8 @@ struct harm_line violation_harm_line(const struct violation *v) {
 void violation_put_harm(struct json_writer *w, const struct violation *v) {
     const struct harm *h = &v->harm;
     if (!v->is_found || !message_needs_harm(v->message)) return;
-    json_put_string(w, "harm", h->kind != HARM_NONE ? h->text : NULL);
-    json_put_string(w, "harm_signature", h->kind != HARM_NONE ? h->signature : NULL);
+    json_put_string(w, "harm", h->kind != HARM_NONE ? h->text : nullptr);
+    json_put_string(w, "harm_signature", h->kind != HARM_NONE ? h->signature : nullptr);
     json_put_uint(w, "searched_runs", h->searched_runs);
     json_put_uint(w, "searched_steps", h->searched_steps);
 }
@@ -392,7 +392,7 @@ void violation_put_harm(struct json_writer *w, const struct violation *v) {
 void violation_put_evidence(struct json_writer *w, const char *key, const struct violation *v) {
     json_begin_array(w, key);
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
-        json_begin_object(w, NULL);
+        json_begin_object(w, nullptr);
         put_unless_zero(w, "step", e->step);
         put_unless_zero(w, "node", e->node);
         json_put_string(w, "text", e->text);

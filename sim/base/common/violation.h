@@ -13,7 +13,6 @@
 #define VIOLATION_H
 
 #include <assert.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -257,7 +256,7 @@ struct violation violation_make(enum message_id message, uint64_t step,
 
 /* Adds evidence after any other of the same step. A violation keeps only the first EVIDENCE_MAX that
  * are added, so the most important must come first. A long text is truncated. Returns the item,
- * which is valid until the next call, or NULL if it was not kept. A fact without a step is kept once. */
+ * which is valid until the next call, or nullptr if it was not kept. A fact without a step is kept once. */
 __attribute__((format(printf, 4, 5))) struct evidence *
 violation_add_evidence(struct violation *v, uint64_t step, uint32_t node, const char *format, ...);
 /* Adds "step N: TEXT", or only the text. */
@@ -282,7 +281,7 @@ struct harm_line {
 };
 struct harm_line violation_harm_line(const struct violation *v);
 
-/* Returns what a stalled cluster is waiting for, or NULL if the violation is not a stall. */
+/* Returns what a stalled cluster is waiting for, or nullptr if the violation is not a stall. */
 const char *violation_waiting_for(const struct violation *v);
 /* Returns the nodes that the fields and the evidence name, as bit i for the id i. */
 uint64_t violation_nodes(const struct violation *v);

@@ -21,7 +21,7 @@ enum {
 /* The free address space, rounded down, and at most AMPLE_MIB. */
 static size_t room_mib(void) {
     for (size_t mib = AMPLE_MIB; mib > 0; mib -= STEP_MIB) {
-        void *room = mmap(NULL, mib << 20, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+        void *room = mmap(nullptr, mib << 20, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
         if (room != MAP_FAILED && munmap(room, mib << 20) == 0) return mib;
     }
     return 0;
@@ -38,7 +38,7 @@ static void load_into_space(void *context) {
     const struct trial *trial = context;
     const size_t before_mib = room_mib();
     dup2(trial->output, STDERR_FILENO);
-    if (dlopen(trial->path, RTLD_NOW | RTLD_LOCAL) == NULL) fprintf(stderr, "%s\n", dlerror());
+    if (dlopen(trial->path, RTLD_NOW | RTLD_LOCAL) == nullptr) fprintf(stderr, "%s\n", dlerror());
     else if (room_mib() + RUNTIME_MIB <= before_mib) fputs("out of memory\n", stderr);
     else return;
     _exit(1);
@@ -52,7 +52,7 @@ static bool mentions_memory(int output) {
     char text[4096] = {0};
     if (pread(output, text, sizeof text - 1, 0) <= 0) return false;
     for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
-        if (strstr(text, signs[i]) != NULL) return true;
+        if (strstr(text, signs[i]) != nullptr) return true;
     return false;
 }
 
@@ -85,7 +85,7 @@ bool address_space_fits(const char *path) {
                                .context = &trial,
                                .progress = shared_memory_new(sizeof *child.progress),
                                .is_quiet = true};
-    const bool is_started = trial.output >= 0 && child.progress != NULL && subprocess_start(&child);
+    const bool is_started = trial.output >= 0 && child.progress != nullptr && subprocess_start(&child);
     const bool has_died = is_started && subprocess_supervise(&child) == SUBPROCESS_DIED;
     const bool fits = !has_died || !mentions_memory(trial.output);
     shared_memory_free(child.progress, sizeof *child.progress);

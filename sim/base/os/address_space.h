@@ -5,8 +5,6 @@
 #ifndef ADDRESS_SPACE_H
 #define ADDRESS_SPACE_H
 
-#include <stdbool.h>
-
 /* False if the library dies or is refused for lack of memory, or leaves too little of it for a run.
  * Any other failure is left to the real attempt. If the limit is near, this loads it in a child. */
 bool address_space_fits(const char *path);

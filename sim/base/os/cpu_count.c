@@ -4,7 +4,6 @@
 
 #include <limits.h>
 #include <sched.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,9 +14,9 @@ static bool read_after(const char *directory, const char *name, const char *key,
     char line[2 * PATH_MAX + 64];
     snprintf(line, sizeof line, "%s/%s", directory, name);
     FILE *file = fopen(line, "re");
-    if (file == NULL) return false;
+    if (file == nullptr) return false;
     bool is_found = false;
-    while (!is_found && fgets(line, PATH_MAX, file) != NULL)
+    while (!is_found && fgets(line, PATH_MAX, file) != nullptr)
         is_found = strncmp(line, key, strlen(key)) == 0;
     fclose(file);
     if (!is_found) return false;
@@ -29,7 +28,7 @@ static bool read_after(const char *directory, const char *name, const char *key,
 /* Returns 0 for "max" and "-1", which mean that there is no limit. */
 static uint64_t read_number(const char *directory, const char *name, const char *key) {
     char text[PATH_MAX];
-    const long long number = read_after(directory, name, key, text) ? strtoll(text, NULL, 10) : 0;
+    const long long number = read_after(directory, name, key, text) ? strtoll(text, nullptr, 10) : 0;
     return number > 0 ? (uint64_t)number : 0;
 }
 
@@ -50,7 +49,7 @@ static void limit_by_quota(uint64_t quota, uint64_t period, uint64_t *count) {
 /* The kernel reclaims its caches before it enforces a limit, and a build leaves them full. */
 static uint64_t read_used(const char *group, const char *name, const char *const *caches) {
     uint64_t used = read_number(group, name, "");
-    for (; *caches != NULL; caches++) {
+    for (; *caches != nullptr; caches++) {
         const uint64_t cached = read_number(group, "memory.stat", *caches);
         used -= cached < used ? cached : used;
     }
@@ -58,7 +57,7 @@ static uint64_t read_used(const char *group, const char *name, const char *const
 }
 
 static void limit_by_version_1(const char *group, uint64_t *count) {
-    static const char *const caches[] = {"total_active_file ", "total_inactive_file ", NULL};
+    static const char *const caches[] = {"total_active_file ", "total_inactive_file ", nullptr};
     limit_by_quota(read_number(group, "cpu.cfs_quota_us", ""),
                    read_number(group, "cpu.cfs_period_us", ""), count);
     limit_by_memory(read_number(group, "memory.limit_in_bytes", ""),
@@ -67,11 +66,11 @@ static void limit_by_version_1(const char *group, uint64_t *count) {
 
 static void limit_by_version_2(const char *group, uint64_t *count) {
     static const char *const caches[] = {"active_file ", "inactive_file ", "slab_reclaimable ",
-                                         NULL};
+                                         nullptr};
     char text[PATH_MAX], *period;
     if (read_after(group, "cpu.max", "", text)) {
         const uint64_t quota = strtoull(text, &period, 10);
-        limit_by_quota(quota, strtoull(period, NULL, 10), count);
+        limit_by_quota(quota, strtoull(period, nullptr, 10), count);
     }
     const uint64_t used = read_used(group, "memory.current", caches);
     limit_by_memory(read_number(group, "memory.max", ""), used, count);
@@ -83,7 +82,7 @@ static void limit_by_version_2(const char *group, uint64_t *count) {
 static void limit_by_hierarchy(const char *root, const char *controller, const char *path,
                                uint64_t *count) {
     char group[2 * PATH_MAX];
-    for (const char *end = path + strlen(path); end != NULL;
+    for (const char *end = path + strlen(path); end != nullptr;
          end = memrchr(path, '/', (size_t)(end - path))) {
         snprintf(group, sizeof group, "%s/sys/fs/cgroup/%s%.*s", root, controller,
                  (int)(end - path), path);
@@ -97,13 +96,13 @@ static void limit_by_groups(const char *root, uint64_t *count) {
     char line[PATH_MAX];
     snprintf(line, sizeof line, "%s/proc/self/cgroup", root);
     FILE *file = fopen(line, "re");
-    if (file == NULL) return;
-    while (fgets(line, sizeof line, file) != NULL) {
+    if (file == nullptr) return;
+    while (fgets(line, sizeof line, file) != nullptr) {
         char *rest = line;
         strsep(&rest, ":");
         char *controllers = strsep(&rest, ":");
         const char *path = strsep(&rest, "\n");
-        for (const char *name; path != NULL && (name = strsep(&controllers, ",")) != NULL;)
+        for (const char *name; path != nullptr && (name = strsep(&controllers, ",")) != nullptr;)
             if (name[0] == 0 || strcmp(name, "cpu") == 0 || strcmp(name, "memory") == 0)
                 limit_by_hierarchy(root, name, path, count);
     }

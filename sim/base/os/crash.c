@@ -23,7 +23,7 @@ static struct crash *kept;
 struct crash *crash_keep(struct crash *crash) {
     struct crash *before = kept;
     kept = crash;
-    limit_keep(crash != NULL ? crash->limit : NULL);
+    limit_keep(crash != nullptr ? crash->limit : nullptr);
     return before;
 }
 
@@ -50,10 +50,10 @@ static void add_without_values(struct text *t, const char *message) {
 
 /* The line of the first location such as "src/log.rs:12" in the message; 0: there is none. */
 static uint64_t line_in(const char *message) {
-    for (const char *dot = strchr(message, '.'); dot != NULL; dot = strchr(dot + 1, '.')) {
+    for (const char *dot = strchr(message, '.'); dot != nullptr; dot = strchr(dot + 1, '.')) {
         size_t length = strspn(dot + 1, "abcdefghijklmnopqrstuvwxyz");
         if (length > 0 && dot[length + 1] == ':' && isdigit((unsigned char)dot[length + 2]))
-            return strtoull(dot + length + 2, NULL, 10);
+            return strtoull(dot + length + 2, nullptr, 10);
     }
     return 0;
 }
@@ -62,7 +62,7 @@ static uint64_t line_in(const char *message) {
 static void add_function(struct text *site, const char *function) {
     enum { FUNCTION_MAX = 100 }; /* The name of a C++ template must not displace the expression. */
     const char *end = function + strcspn(function, "("), *begin = end;
-    while (begin > function && strchr(" *&", begin[-1]) == NULL) begin--;
+    while (begin > function && strchr(" *&", begin[-1]) == nullptr) begin--;
     if (begin == end) { /* As in "(anonymous namespace)::name()". */
         begin = function;
         end = function + strlen(function);
@@ -76,12 +76,12 @@ static void record_assertion(struct crash *crash, const char *expression, const 
                              unsigned line, const char *function) {
     struct text text = text_begin(crash->assertion, sizeof crash->assertion);
     struct text site = text_begin(crash->site, sizeof crash->site);
-    if (function == NULL) text_add(&text, "%s", expression);
+    if (function == nullptr) text_add(&text, "%s", expression);
     else text_add(&text, "%s:%u: %s: assertion '%s' failed", file, line, function, expression);
-    if (function != NULL) add_function(&site, function);
-    if (function == NULL || strcmp(function, "panic") == 0) add_without_values(&site, expression);
+    if (function != nullptr) add_function(&site, function);
+    if (function == nullptr || strcmp(function, "panic") == 0) add_without_values(&site, expression);
     else text_add(&site, "%s", expression);
-    crash->position = function != NULL ? line : line_in(expression);
+    crash->position = function != nullptr ? line : line_in(expression);
     flatten(crash->assertion);
     flatten(crash->site);
 }
@@ -93,22 +93,22 @@ static void record_assertion(struct crash *crash, const char *expression, const 
 #endif
 
 /* glibc and musl declare this name in assert.h. */
-_Noreturn void __assert_fail(const char *expression, const char *file, LINE_TYPE line,
+[[noreturn]] void __assert_fail(const char *expression, const char *file, LINE_TYPE line,
                              const char *function) {
     struct crash own;
-    record_assertion(kept != NULL ? kept : &own, expression, file, (unsigned)line, function);
-    if (kept == NULL) fprintf(stderr, "%s\n", own.assertion);
+    record_assertion(kept != nullptr ? kept : &own, expression, file, (unsigned)line, function);
+    if (kept == nullptr) fprintf(stderr, "%s\n", own.assertion);
     abort();
 }
 
 /* ---- signals and exits ---- */
 
 void crash_record(const void *context) {
-    static _Thread_local sigjmp_buf resume;
-    static _Thread_local volatile sig_atomic_t is_recording;
+    static thread_local sigjmp_buf resume;
+    static thread_local volatile sig_atomic_t is_recording;
     if (is_recording) siglongjmp(resume, 1);
-    if (simulated_libc_current != NULL) limit_note(limit_of_error(errno));
-    if (kept == NULL || kept->site[0] != 0) return; /* A failed assertion raises SIGABRT. */
+    if (simulated_libc_current != nullptr) limit_note(limit_of_error(errno));
+    if (kept == nullptr || kept->site[0] != 0) return; /* A failed assertion raises SIGABRT. */
     is_recording = true;
     if (sigsetjmp(resume, 0) == 0) crash_stack_locate(context, kept);
     is_recording = false;
@@ -122,7 +122,7 @@ static void record_signal(int signal_number, siginfo_t *info, void *context) {
     raise(signal_number);
 }
 
-static void record_exit(void) { crash_record(NULL); }
+static void record_exit(void) { crash_record(nullptr); }
 
 /* ---- sanitizers ---- */
 
@@ -146,10 +146,10 @@ const char *__ubsan_default_options(void) { return ubsan_options; }
 void __sanitizer_report_error_summary(const char *summary) {
     fprintf(stderr, "%s\n", summary);
     const char *own = strstr(summary, "UndefinedBehaviorSanitizer: ");
-    if (own == NULL) return;
+    if (own == nullptr) return;
     const char *function = strstr(own, " in "); /* Its name is often empty. */
-    const int length = (int)(function != NULL ? (size_t)(function - own) : strlen(own));
-    if (kept != NULL) snprintf(kept->assertion, sizeof kept->assertion, "%.*s", length, own);
+    const int length = (int)(function != nullptr ? (size_t)(function - own) : strlen(own));
+    if (kept != nullptr) snprintf(kept->assertion, sizeof kept->assertion, "%.*s", length, own);
     abort();
 }
 /* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
@@ -161,11 +161,11 @@ void crash_catch(void) {
     static char memory[1 << 16]; /* The handler needs its own stack after a stack overflow. */
     struct sigaction action = {.sa_sigaction = record_signal,
                                .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER};
-    sigaltstack(&(stack_t){.ss_sp = memory, .ss_size = sizeof memory}, NULL);
+    sigaltstack(&(stack_t){.ss_sp = memory, .ss_size = sizeof memory}, nullptr);
     for (size_t i = 0; i < sizeof signals / sizeof signals[0]; i++)
-        sigaction(signals[i], &action, NULL);
+        sigaction(signals[i], &action, nullptr);
     atexit(record_exit);
-    if (__sanitizer_set_death_callback != NULL) __sanitizer_set_death_callback(record_exit);
+    if (__sanitizer_set_death_callback != nullptr) __sanitizer_set_death_callback(record_exit);
 }
 
 const char *crash_signal_name(int signal_number) {

@@ -7,12 +7,10 @@
 #ifndef CRASH_H
 #define CRASH_H
 
-#include <stdbool.h>
-
 #include "crash_site.h"
 
 /* From now on, a crash of this process is recorded in `crash`, which the caller has zeroed. With
- * NULL, nothing is recorded and a failed assertion is printed on stderr. Returns the previous
+ * nullptr, nothing is recorded and a failed assertion is printed on stderr. Returns the previous
  * record. */
 struct crash *crash_keep(struct crash *crash);
 

@@ -11,7 +11,6 @@
 
 #include <dlfcn.h>
 #include <link.h>
-#include <stdbool.h>
 #include <string.h>
 #include <ucontext.h>
 #include <unwind.h>
@@ -30,7 +29,7 @@ struct frame {
 /* The loaded program or library that contains an address. */
 struct object {
     uintptr_t address, base;
-    const char *path; /* NULL: no object contains the address. */
+    const char *path; /* nullptr: no object contains the address. */
 };
 
 static int match_object(struct dl_phdr_info *info, size_t size, void *context) {
@@ -53,13 +52,13 @@ static struct object object_at(uintptr_t address) {
     Dl_info info;
     dl_iterate_phdr(match_object, &object);
     /* NOLINTNEXTLINE(performance-no-int-to-ptr) */
-    if (object.path != NULL || dladdr((const void *)address, &info) == 0) return object;
+    if (object.path != nullptr || dladdr((const void *)address, &info) == 0) return object;
     return (struct object){address, (uintptr_t)info.dli_fbase, info.dli_fname};
 }
 
 static const char *file_name(const char *path) {
     const char *slash = strrchr(path, '/');
-    return slash != NULL ? slash + 1 : path;
+    return slash != nullptr ? slash + 1 : path;
 }
 
 /* False for this program, and for a reloaded library (shared_object.h), whose descriptor differs between
@@ -78,8 +77,8 @@ static bool is_runtime_library(const char *path) {
 
 /* clang links the sanitizers into the program, so only their names identify them. */
 static bool is_sanitizer_function(const char *name) {
-    return strstr(name, "__asan") != NULL || strstr(name, "__ubsan") != NULL ||
-           strstr(name, "__sanitizer") != NULL || strstr(name, "__interceptor") != NULL;
+    return strstr(name, "__asan") != nullptr || strstr(name, "__ubsan") != nullptr ||
+           strstr(name, "__sanitizer") != nullptr || strstr(name, "__interceptor") != nullptr;
 }
 
 /* The compiler splits and specialises functions, and names the pieces "step.cold" or "step.isra.0".
@@ -89,7 +88,7 @@ static void cut_clone_suffix(char *name) {
                                            ".constprop.", ".llvm.", ".lto_priv."};
     for (size_t i = 0; i < sizeof suffixes / sizeof suffixes[0]; i++) {
         char *suffix = strstr(name, suffixes[i]);
-        if (suffix != NULL) *suffix = 0;
+        if (suffix != nullptr) *suffix = 0;
     }
 }
 
@@ -97,7 +96,7 @@ static void cut_clone_suffix(char *name) {
  * Without symbols, the offset of the function in its file still distinguishes it within one build. */
 static bool name_frame(const struct frame *frame, char *name, size_t size) {
     struct object object = object_at(frame->address);
-    if (object.path == NULL || is_runtime_library(object.path)) return false;
+    if (object.path == nullptr || is_runtime_library(object.path)) return false;
     if (elf_symbol_find(loaded_files_path(object.path), frame->address - object.base, name, size)) {
         cut_clone_suffix(name);
         return !is_sanitizer_function(name);
@@ -121,7 +120,7 @@ enum { FRAMES_MAX = 1024 };
  * is no room for it. */
 static bool add_frame(uintptr_t address, struct crash *crash) {
     const struct object object = object_at(address);
-    if (object.path == NULL || !is_named(object.path) || is_runtime_library(object.path))
+    if (object.path == nullptr || !is_named(object.path) || is_runtime_library(object.path))
         return true;
     const size_t length = strlen(crash->frames);
     struct text t = text_begin(crash->frames + length, sizeof crash->frames - length);
@@ -168,7 +167,7 @@ static _Unwind_Reason_Code visit_frame(struct _Unwind_Context *context, void *ar
 static uintptr_t wild_call(const ucontext_t *context) {
 #ifdef __x86_64__
     const greg_t *registers = context->uc_mcontext.gregs;
-    if (object_at((uintptr_t)registers[REG_RIP]).path != NULL) return 0;
+    if (object_at((uintptr_t)registers[REG_RIP]).path != nullptr) return 0;
     return *(const uintptr_t *)registers[REG_RSP] - 1; /* NOLINT(performance-no-int-to-ptr) */
 #else
     (void)context;
@@ -184,7 +183,7 @@ static void replace_site(const struct frame *frame, struct crash *out) {
 }
 
 void crash_stack_locate(const void *context, struct crash *out) {
-    uintptr_t call = context != NULL ? wild_call(context) : 0;
+    uintptr_t call = context != nullptr ? wild_call(context) : 0;
     if (call != 0) {
         replace_site(&(struct frame){call, call}, out);
         add_frame(call, out);

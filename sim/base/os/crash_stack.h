@@ -2,14 +2,13 @@
 #ifndef CRASH_STACK_H
 #define CRASH_STACK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "crash_site.h"
 
 /* Sets the site, the position and the frames, if it finds the function. Allocates nothing, because the heap may
  * be corrupt; may fault if the stack is. `context` is the third argument of a signal handler, or
- * NULL in a function that exit() or a sanitizer has called. */
+ * nullptr in a function that exit() or a sanitizer has called. */
 void crash_stack_locate(const void *context, struct crash *out);
 
 /* Writes the symbol of the function that starts at this address, or its offset in a stripped file.

@@ -2,7 +2,6 @@
 #ifndef DEPENDENCIES_H
 #define DEPENDENCIES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* True if both paths are loaded libraries that need a library of the same name, which their search paths

@@ -3,17 +3,16 @@
 #include "elf_symbol.h"
 
 #include <fcntl.h>
-#include <stdalign.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* NULL: the range is not within the file, or is misaligned. */
+/* nullptr: the range is not within the file, or is misaligned. */
 static const void *range_at(const struct elf_image *image, uint64_t offset, uint64_t size,
                             size_t alignment) {
     bool is_inside = offset <= image->size && size <= image->size - offset;
-    return is_inside && offset % alignment == 0 ? image->bytes + offset : NULL;
+    return is_inside && offset % alignment == 0 ? image->bytes + offset : nullptr;
 }
 
 bool elf_map(const char *path, struct elf_image *out) {
@@ -21,14 +20,14 @@ bool elf_map(const char *path, struct elf_image *out) {
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) return false;
     out->size = fstat(fd, &status) == 0 ? (size_t)status.st_size : 0;
-    out->bytes = out->size > 0 ? mmap(NULL, out->size, PROT_READ, MAP_PRIVATE, fd, 0) : MAP_FAILED;
+    out->bytes = out->size > 0 ? mmap(nullptr, out->size, PROT_READ, MAP_PRIVATE, fd, 0) : MAP_FAILED;
     close(fd);
     return out->bytes != MAP_FAILED;
 }
 
 const ElfW(Shdr) * elf_sections(const struct elf_image *image, const ElfW(Ehdr) * *header) {
     *header = range_at(image, 0, sizeof **header, 1);
-    if (*header == NULL || memcmp((*header)->e_ident, ELFMAG, SELFMAG) != 0) return NULL;
+    if (*header == nullptr || memcmp((*header)->e_ident, ELFMAG, SELFMAG) != 0) return nullptr;
     return range_at(image, (*header)->e_shoff, (*header)->e_shnum * sizeof(ElfW(Shdr)),
                     alignof(ElfW(Shdr)));
 }
@@ -36,7 +35,7 @@ const ElfW(Shdr) * elf_sections(const struct elf_image *image, const ElfW(Ehdr) 
 bool elf_next_table(const struct elf_image *image, size_t *next, struct elf_table *out) {
     const ElfW(Ehdr) * header;
     const ElfW(Shdr) *sections = elf_sections(image, &header);
-    while (sections != NULL && *next < header->e_shnum) {
+    while (sections != nullptr && *next < header->e_shnum) {
         const ElfW(Shdr) *table = &sections[(*next)++];
         if (table->sh_type != SHT_SYMTAB && table->sh_type != SHT_DYNSYM) continue;
         if (table->sh_link >= header->e_shnum) continue;
@@ -47,7 +46,7 @@ bool elf_next_table(const struct elf_image *image, size_t *next, struct elf_tabl
             .names = range_at(image, strings->sh_offset, strings->sh_size, 1),
             .names_size = strings->sh_size,
             .is_dynamic = table->sh_type == SHT_DYNSYM};
-        if (out->symbols == NULL || out->names == NULL) continue;
+        if (out->symbols == nullptr || out->names == nullptr) continue;
         if (out->names_size > 0 && out->names[out->names_size - 1] == 0) return true;
     }
     return false;
@@ -126,39 +125,39 @@ bool elf_symbol_is_imported(const char *path, const char *prefix) {
 const ElfW(Shdr) * elf_section_named(const struct elf_image *image, const char *name) {
     const ElfW(Ehdr) * header;
     const ElfW(Shdr) *sections = elf_sections(image, &header);
-    if (sections == NULL || header->e_shstrndx >= header->e_shnum) return NULL;
+    if (sections == nullptr || header->e_shstrndx >= header->e_shnum) return nullptr;
     const size_t size = strlen(name) + 1;
     for (const ElfW(Shdr) *s = sections; s < sections + header->e_shnum; s++) {
         const char *own =
             range_at(image, sections[header->e_shstrndx].sh_offset + s->sh_name, size, 1);
-        if (own != NULL && memcmp(own, name, size) == 0 && (s->sh_flags & SHF_ALLOC)) return s;
+        if (own != nullptr && memcmp(own, name, size) == 0 && (s->sh_flags & SHF_ALLOC)) return s;
     }
-    return NULL;
+    return nullptr;
 }
 
 bool elf_section_find(const char *path, const char *name, uintptr_t *address, size_t *size) {
     struct elf_image image;
     if (!elf_map(path, &image)) return false;
     const ElfW(Shdr) *section = elf_section_named(&image, name);
-    if (section != NULL) {
+    if (section != nullptr) {
         *address = section->sh_addr;
         *size = section->sh_size;
     }
     munmap(image.bytes, image.size);
-    return section != NULL;
+    return section != nullptr;
 }
 
 /* The dynamic linker has its own messages for files of other formats and word sizes. */
 static bool is_truncated(const struct elf_image *image) {
     const ElfW(Ehdr) *header = range_at(image, 0, sizeof *header, 1);
-    if (header == NULL || memcmp(header->e_ident, ELFMAG, SELFMAG) != 0) return false;
+    if (header == nullptr || memcmp(header->e_ident, ELFMAG, SELFMAG) != 0) return false;
     if (header->e_phentsize != sizeof(ElfW(Phdr))) return false;
     const ElfW(Phdr) *segments =
         range_at(image, header->e_phoff, header->e_phnum * sizeof *segments, alignof(ElfW(Phdr)));
-    if (segments == NULL) return true;
+    if (segments == nullptr) return true;
     for (const ElfW(Phdr) *s = segments; s < segments + header->e_phnum; s++)
-        if (s->p_filesz > 0 && range_at(image, s->p_offset, s->p_filesz, 1) == NULL) return true;
-    return range_at(image, header->e_shoff, header->e_shnum * sizeof(ElfW(Shdr)), 1) == NULL;
+        if (s->p_filesz > 0 && range_at(image, s->p_offset, s->p_filesz, 1) == nullptr) return true;
+    return range_at(image, header->e_shoff, header->e_shnum * sizeof(ElfW(Shdr)), 1) == nullptr;
 }
 
 bool elf_is_truncated(const char *path) {

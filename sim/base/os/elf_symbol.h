@@ -4,7 +4,6 @@
 #define ELF_SYMBOL_H
 
 #include <link.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -48,9 +47,9 @@ bool elf_map(const char *path, struct elf_image *out);
 /* Finds the first valid symbol table from the section `*next` on. */
 bool elf_next_table(const struct elf_image *image, size_t *next, struct elf_table *out);
 const char *elf_name_of(const struct elf_table *table, const ElfW(Sym) * symbol);
-/* Returns NULL if the file has no valid table of sections. */
+/* Returns nullptr if the file has no valid table of sections. */
 const ElfW(Shdr) * elf_sections(const struct elf_image *image, const ElfW(Ehdr) * *header);
-/* Returns NULL unless the file has such a section, and loads it. */
+/* Returns nullptr unless the file has such a section, and loads it. */
 const ElfW(Shdr) * elf_section_named(const struct elf_image *image, const char *name);
 
 #endif

@@ -3,7 +3,6 @@
 #define EXECUTABLE_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 /* Sets `path` to the directory of the running executable, a slash, and a relative path that is
  * formatted as by printf(). The file need not exist. On failure, returns false and sets os_error. */

@@ -14,7 +14,7 @@ enum exit_code exit_code_worse(enum exit_code a, enum exit_code b) {
 }
 
 void *exit_if_null(void *memory) {
-    if (memory != NULL) return memory;
+    if (memory != nullptr) return memory;
     os_fail("malloc");
     os_error_print("allocate memory");
     exit(EXIT_INTERNAL);

@@ -10,7 +10,7 @@
  * is copied. REQUIRES: size >= 1. */
 void function_name_demangle(const char *symbol, char *name, size_t size);
 
-/* The name of the function that starts at `address`, which stays valid; NULL in a run-time library.
+/* The name of the function that starts at `address`, which stays valid; nullptr in a run-time library.
  * Only the first call for an address reads the library's file. */
 const char *function_name_at(uintptr_t address);
 

@@ -27,7 +27,7 @@ void gcov_register(void *library, bool has_runtime) {
     struct library found = {.reset = find_function(library, "__gcov_reset"),
                             .owner = has_runtime ? getpid() : 0};
     found.dump = find_function(library, found.reset ? "__gcov_dump" : "raftsim_write_counters");
-    if (found.dump == NULL) return;
+    if (found.dump == nullptr) return;
     for (size_t i = 0; i < library_count; i++)
         if (libraries[i].dump == found.dump) return;
     if (library_count < LIBRARIES_MAX) libraries[library_count++] = found;
@@ -38,6 +38,6 @@ void gcov_flush(void) {
         if (libraries[i].owner != 0 && libraries[i].owner != getpid()) continue;
         libraries[i].dump();
         /* A dump of gcov adds to the files, so nothing may be dumped twice. */
-        if (libraries[i].reset != NULL) libraries[i].reset();
+        if (libraries[i].reset != nullptr) libraries[i].reset();
     }
 }

@@ -6,8 +6,6 @@
 #ifndef GCOV_H
 #define GCOV_H
 
-#include <stdbool.h>
-
 /* Registers a library from dlopen(), if it exports __gcov_dump and __gcov_reset, or
  * raftsim_write_counters. One with a runtime of its own is called only by this process, because a
  * child lacks the threads of that runtime. */

@@ -24,8 +24,8 @@ static bool read_at(struct elf_image from, uint64_t offset, void *out, size_t si
 
 static struct elf_image contents_of(const struct elf_image *file, const char *name) {
     const ElfW(Shdr) *s = elf_section_named(file, name);
-    if (s == NULL || s->sh_offset > file->size || s->sh_size > file->size - s->sh_offset)
-        return (struct elf_image){NULL, 0};
+    if (s == nullptr || s->sh_offset > file->size || s->sh_size > file->size - s->sh_offset)
+        return (struct elf_image){nullptr, 0};
     return (struct elf_image){file->bytes + s->sh_offset, s->sh_size};
 }
 
@@ -45,7 +45,7 @@ static struct elf_image find_table(const struct elf_image *file, struct header *
         for (struct elf_image rest = contents_of(file, names[i]); rest.size >= sizeof *h;
              rest.bytes += sizeof h->text, rest.size -= sizeof h->text)
             if (read_header(rest, h)) return rest;
-    return (struct elf_image){NULL, 0};
+    return (struct elf_image){nullptr, 0};
 }
 
 static uint64_t address_at(const struct elf_image *file, uint64_t offset) {
@@ -73,7 +73,7 @@ bool go_functions_find(const struct elf_image *file, struct go_functions *out) {
     enum { TEXT_IN_MODULE = 22 * sizeof(uint64_t) }; /* From Go 1.26 on, only the module has it. */
     const ElfW(Ehdr) * elf;
     const ElfW(Shdr) *code = elf_section_named(file, ".text");
-    if (code == NULL || elf_section_named(file, ".go.buildinfo") == NULL) return false;
+    if (code == nullptr || elf_section_named(file, ".go.buildinfo") == nullptr) return false;
     struct header h;
     const struct elf_image table = find_table(file, &h);
     if (table.size == 0) return false;

@@ -31,7 +31,7 @@ union definition {
 /* The constructor of a library may call a function before find_all() has run. */
 static union definition real(enum function function) {
     static _Atomic(void *) symbols[FUNCTION_COUNT];
-    if (symbols[function] == NULL) symbols[function] = dlsym(RTLD_NEXT, names[function]);
+    if (symbols[function] == nullptr) symbols[function] = dlsym(RTLD_NEXT, names[function]);
     return (union definition){symbols[function]};
 }
 
@@ -47,32 +47,32 @@ int intercept_real_clock(clockid_t clock, struct timespec *out) {
 /* ---- the replacements ---- */
 
 static struct simulated_libc *simulated(enum function function) {
-    if (simulated_libc_current != NULL) simulated_libc_current->called = names[function];
+    if (simulated_libc_current != nullptr) simulated_libc_current->called = names[function];
     return simulated_libc_current;
 }
 
 __attribute__((used)) time_t time(time_t *out) {
     const struct simulated_libc *a = simulated(TIME);
-    if (a == NULL) return real(TIME).time(out);
+    if (a == nullptr) return real(TIME).time(out);
     time_t now = (time_t)(a->wall_us / MILLION);
-    if (out != NULL) *out = now;
+    if (out != nullptr) *out = now;
     return now;
 }
 
 __attribute__((used)) int gettimeofday(struct timeval *out, void *zone) {
     const struct simulated_libc *a = simulated(GETTIMEOFDAY);
-    if (a == NULL) return real(GETTIMEOFDAY).gettimeofday(out, zone);
-    if (out != NULL)
+    if (a == nullptr) return real(GETTIMEOFDAY).gettimeofday(out, zone);
+    if (out != nullptr)
         *out =
             (struct timeval){(time_t)(a->wall_us / MILLION), (suseconds_t)(a->wall_us % MILLION)};
-    if (zone != NULL) memset(zone, 0, 2 * sizeof(int)); /* A struct timezone for UTC. */
+    if (zone != nullptr) memset(zone, 0, 2 * sizeof(int)); /* A struct timezone for UTC. */
     return 0;
 }
 
 /* All other clocks, including those of CPU time, follow the monotonic one. */
 __attribute__((used)) int clock_gettime(clockid_t clock, struct timespec *out) {
     const struct simulated_libc *a = simulated(CLOCK_GETTIME);
-    if (a == NULL) return intercept_real_clock(clock, out);
+    if (a == nullptr) return intercept_real_clock(clock, out);
     bool is_wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
                    clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
     uint64_t us = is_wall ? a->wall_us : a->monotonic_us;
@@ -82,7 +82,7 @@ __attribute__((used)) int clock_gettime(clockid_t clock, struct timespec *out) {
 
 __attribute__((used)) ssize_t getrandom(void *bytes, size_t size, unsigned flags) {
     struct simulated_libc *a = simulated(GETRANDOM);
-    if (a == NULL) return real(GETRANDOM).getrandom(bytes, size, flags);
+    if (a == nullptr) return real(GETRANDOM).getrandom(bytes, size, flags);
     for (size_t i = 0; i < size; i++) ((uint8_t *)bytes)[i] = (uint8_t)random_next(&a->random);
     return (ssize_t)size;
 }

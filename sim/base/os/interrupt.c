@@ -18,7 +18,7 @@ void interrupt_catch(void) {
 /* The signal may reach a thread of a loaded Go library, whose runtime requires SA_ONSTACK. */
 void interrupt_after(unsigned seconds) {
     struct sigaction action = {.sa_handler = record_interrupt, .sa_flags = SA_RESTART | SA_ONSTACK};
-    sigaction(SIGALRM, &action, NULL);
+    sigaction(SIGALRM, &action, nullptr);
     alarm(seconds);
 }
 

@@ -4,7 +4,6 @@
 #define INTERRUPT_H
 
 #include <signal.h>
-#include <stdbool.h>
 
 /* The signal that has arrived, or 0. A caller may also set it to stop the work in progress. */
 extern volatile sig_atomic_t interrupt_signal;

@@ -5,12 +5,12 @@
 
 #include <stddef.h>
 
-/* Returns zeroed memory. On failure, returns NULL and leaves the cause in errno. */
+/* Returns zeroed memory. On failure, returns nullptr and leaves the cause in errno. */
 void *large_memory_new(size_t size);
-/* Returns the extended memory, which may have moved. On failure, returns NULL and leaves the memory
+/* Returns the extended memory, which may have moved. On failure, returns nullptr and leaves the memory
  * unchanged. */
 void *large_memory_grow(void *memory, size_t size, size_t new_size);
-/* Does nothing if `memory` is NULL. */
+/* Does nothing if `memory` is nullptr. */
 void large_memory_free(void *memory, size_t size);
 
 #endif

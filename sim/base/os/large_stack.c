@@ -19,9 +19,9 @@ struct stack_call {
 
 static void *run_call(void *argument) {
     const struct stack_call *call = argument;
-    pthread_sigmask(SIG_SETMASK, &call->blocked, NULL);
+    pthread_sigmask(SIG_SETMASK, &call->blocked, nullptr);
     call->function(call->context);
-    return NULL;
+    return nullptr;
 }
 
 /* The waiting thread blocks all signals, so that they interrupt the thread that does the work. */
@@ -34,9 +34,9 @@ static bool call_in_thread(struct stack_call *call) {
     pthread_attr_init(&attributes);
     pthread_attr_setstacksize(&attributes, STACK_SIZE);
     const int error = pthread_create(&thread, &attributes, run_call, call);
-    if (error == 0) pthread_join(thread, NULL);
+    if (error == 0) pthread_join(thread, nullptr);
     pthread_attr_destroy(&attributes);
-    pthread_sigmask(SIG_SETMASK, &call->blocked, NULL);
+    pthread_sigmask(SIG_SETMASK, &call->blocked, nullptr);
     errno = error;
     return error == 0 || os_fail("pthread_create");
 }
@@ -54,7 +54,7 @@ static bool reserve_stack(void) {
     struct rlimit limit;
     if (getrlimit(RLIMIT_AS, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) return true;
     void *room = large_memory_new(STACK_SIZE);
-    if (room == NULL) return os_fail("mmap");
+    if (room == nullptr) return os_fail("mmap");
     large_memory_free(room, STACK_SIZE);
     extend_stack();
     return true;

@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <stdlib.h>
 
-/* NULL without the sanitizer, which has chosen the name. */
+/* nullptr without the sanitizer, which has chosen the name. */
 /* NOLINTNEXTLINE */
 extern size_t __sanitizer_get_current_allocated_bytes(void) __attribute__((weak));
 
@@ -28,7 +28,7 @@ static void fill_thread_cache(void) {
 }
 
 uint64_t leak_check_allocated_bytes(void) {
-    if (__sanitizer_get_current_allocated_bytes != NULL)
+    if (__sanitizer_get_current_allocated_bytes != nullptr)
         return __sanitizer_get_current_allocated_bytes();
     fill_thread_cache();
     struct mallinfo2 info = mallinfo2();

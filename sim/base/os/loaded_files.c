@@ -19,9 +19,9 @@ static const char loading_purpose[] = "copy the library into memory";
 /* ---- mappings ---- */
 
 char *loaded_files_list(void) {
-    char *text = NULL;
+    char *text = nullptr;
     FILE *maps = fopen("/proc/self/maps", "re");
-    if (maps == NULL) return NULL;
+    if (maps == nullptr) return nullptr;
     const bool is_read = getdelim(&text, &(size_t){0}, 0, maps) > 0;
     fclose(maps);
     if (!is_read) shortage_exit(loading_purpose);
@@ -35,7 +35,7 @@ static void replace(void *start, size_t size, int access) {
     if (file < 0 || ftruncate(file, (off_t)size) != 0) shortage_exit(loading_purpose);
     /* A short write leaves out only the pages beyond the end of the original. */
     syscall(SYS_write, file, start, size);
-    void *copy = mmap(NULL, size, access, MAP_PRIVATE, file, 0);
+    void *copy = mmap(nullptr, size, access, MAP_PRIVATE, file, 0);
     close(file);
     if (copy == MAP_FAILED ||
         mremap(copy, size, size, MREMAP_MAYMOVE | MREMAP_FIXED, start) != start)
@@ -51,10 +51,10 @@ static bool can_change(const char *path) {
 
 /* A line is "START-END rwxp OFFSET DEVICE INODE PATH". */
 void loaded_files_detach(char *earlier, bool has_threads) {
-    char *now = earlier != NULL ? loaded_files_list() : NULL, *rest = now;
-    for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
+    char *now = earlier != nullptr ? loaded_files_list() : nullptr, *rest = now;
+    for (char *line; (line = strsep(&rest, "\n")) != nullptr;) {
         const char *path = strchr(line, '/');
-        if (path == NULL || !can_change(path) || strstr(earlier, line) != NULL) continue;
+        if (path == nullptr || !can_change(path) || strstr(earlier, line) != nullptr) continue;
         const uintptr_t start = strtoumax(line, &line, 16), end = strtoumax(line + 1, &line, 16);
         const char *mode = line + 1;
         if (mode[0] != 'r' || mode[3] != 'p' || (mode[1] == 'w' && has_threads)) continue;
@@ -71,7 +71,7 @@ void loaded_files_detach(char *earlier, bool has_threads) {
 int loaded_files_copy(const char *path) {
     int from = open(path, O_RDONLY | O_CLOEXEC), to = memfd_create("library", MFD_CLOEXEC);
     ssize_t size = 1;
-    while (from >= 0 && to >= 0 && size > 0) size = sendfile(to, from, NULL, 1 << 30);
+    while (from >= 0 && to >= 0 && size > 0) size = sendfile(to, from, nullptr, 1 << 30);
     if (from >= 0) close(from);
     if (from >= 0 && to >= 0 && size == 0) return to;
     if (to >= 0) close(to);
@@ -87,7 +87,7 @@ static struct kept_file {
 
 void loaded_files_keep(const char *path) {
     const size_t size = strlen(path) + 1;
-    struct kept_file *k = shortage_realloc(NULL, sizeof *k + size, loading_purpose);
+    struct kept_file *k = shortage_realloc(nullptr, sizeof *k + size, loading_purpose);
     *k = (struct kept_file){.next = kept_files, .descriptor = loaded_files_copy(path)};
     if (k->descriptor < 0) shortage_exit(loading_purpose);
     stat(path, &k->original);
@@ -104,8 +104,8 @@ static bool has_changed(const struct kept_file *k) {
 /* The original is preferred, because separate debug information lies beside it. */
 const char *loaded_files_path(const char *path) {
     struct kept_file *k = kept_files;
-    while (k != NULL && strcmp(k->path, path) != 0) k = k->next;
-    if (k == NULL || !has_changed(k)) return path;
+    while (k != nullptr && strcmp(k->path, path) != 0) k = k->next;
+    if (k == nullptr || !has_changed(k)) return path;
     snprintf(k->copy, sizeof k->copy, "/proc/%ld/fd/%d", (long)getpid(), k->descriptor);
     return k->copy;
 }

@@ -6,8 +6,6 @@
 #ifndef LOADED_FILES_H
 #define LOADED_FILES_H
 
-#include <stdbool.h>
-
 /* Returns the list of this process's mappings, for the next function. */
 char *loaded_files_list(void);
 /* Replaces each mapping of a file that the list lacks, and frees the list. The system's libraries are left alone, because

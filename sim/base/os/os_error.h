@@ -1,14 +1,12 @@
 /* os_error.h - the most recent failure to obtain a process, memory or another system resource.
  *
  * The function that detects the failure records the operation and its errno, and returns false or
- * NULL. The record survives the cleanup on the way up, which errno does not, and the caller that
+ * nullptr. The record survives the cleanup on the way up, which errno does not, and the caller that
  * knows the purpose prints all three:
  *
  *     raftsim: cannot start worker: fork: Resource temporarily unavailable */
 #ifndef OS_ERROR_H
 #define OS_ERROR_H
-
-#include <stdbool.h>
 
 /* Contains no pointer, so that a child process can pass it to its parent. */
 struct os_error {

@@ -35,7 +35,7 @@ bool path_has_suffix(const char *path, const char *suffix) {
 
 bool path_from(const char *directory, const char *file, char *out, size_t size) {
     char from[PATH_MAX + 1], to[PATH_MAX];
-    if (realpath(directory, from) == NULL || realpath(file, to) == NULL) return false;
+    if (realpath(directory, from) == nullptr || realpath(file, to) == nullptr) return false;
     if (from[1] != 0) memcpy(from + strlen(from), "/", sizeof "/");
     size_t common = 0;
     for (size_t i = 0; from[i] != 0 && from[i] == to[i]; i++)
@@ -70,12 +70,12 @@ char *installed_directory(const char *name) {
     static char path[PATH_MAX];
     if (executable_relative_path(path, "../share/raftsim/%s", name) && path_is_directory(path))
         return path;
-    return executable_relative_path(path, "../%s", name) && path_is_directory(path) ? path : NULL;
+    return executable_relative_path(path, "../%s", name) && path_is_directory(path) ? path : nullptr;
 }
 
 bool command_is_installed(const char *name) {
     char path[PATH_MAX];
-    for (const char *at = getenv("PATH"); at != NULL && *at != 0;) {
+    for (const char *at = getenv("PATH"); at != nullptr && *at != 0;) {
         size_t length = strcspn(at, ":");
         snprintf(path, sizeof path, "%.*s/%s", (int)length, at, name);
         if (access(path, X_OK) == 0) return true;

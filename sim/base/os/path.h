@@ -2,7 +2,6 @@
 #ifndef PATH_H
 #define PATH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 bool path_is_directory(const char *path);
@@ -20,7 +19,7 @@ bool path_from(const char *directory, const char *file, char *out, size_t size);
 size_t path_peek(const char *path, void *bytes, size_t size);
 
 /* Returns a directory that ships with the program, such as "scenarios", from the installation or the
- * checkout that it was built in; NULL if there is none. The path is valid until the next call. */
+ * checkout that it was built in; nullptr if there is none. The path is valid until the next call. */
 char *installed_directory(const char *name);
 
 /* Returns true if the PATH has a program of that name. */

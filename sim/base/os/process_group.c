@@ -90,9 +90,9 @@ static void prepare_child(void *context) {
     dup2(replies, 4);
     sigset_t none;
     sigemptyset(&none);
-    pthread_sigmask(SIG_SETMASK, &none, NULL);
+    pthread_sigmask(SIG_SETMASK, &none, nullptr);
     for (int number = 1; number < NSIG; number++) signal(number, SIG_DFL);
-    for (const char *const *pair = s->defaults; *pair != NULL; pair += 2)
+    for (const char *const *pair = s->defaults; *pair != nullptr; pair += 2)
         setenv(pair[0], pair[1], 0);
     confine_enter_program(s->kind);
 }
@@ -147,7 +147,7 @@ void process_group_stop(struct process_group *g) {
 }
 
 void process_groups_disown(void) {
-    for (; running != NULL; running = running->next) close_pipes(running);
+    for (; running != nullptr; running = running->next) close_pipes(running);
     stopped_cpu_seconds = 0;
 }
 
@@ -163,9 +163,9 @@ static void add_process(pid_t pid, struct process_group_usage *sum) {
     close_valid(file);
     line[size > 0 ? size : 0] = 0;
     const char *at = strrchr(line, ')'); /* The name of the program may contain any byte. */
-    for (int field = NAME + 1; at != NULL && field <= RESIDENT_PAGES; field++) {
+    for (int field = NAME + 1; at != nullptr && field <= RESIDENT_PAGES; field++) {
         at = strchr(at + 1, ' ');
-        uint64_t value = at != NULL ? strtoull(at, NULL, 10) : 0;
+        uint64_t value = at != nullptr ? strtoull(at, nullptr, 10) : 0;
         if (field >= TIME_FIRST && field <= TIME_LAST)
             sum->cpu_seconds += (double)value / (double)sysconf(_SC_CLK_TCK);
         if (field == RESIDENT_PAGES) sum->resident_bytes += value * (uint64_t)getpagesize();
@@ -175,9 +175,9 @@ static void add_process(pid_t pid, struct process_group_usage *sum) {
 struct process_group_usage process_group_usage(const struct process_group *g) {
     struct process_group_usage sum = {0};
     DIR *processes = opendir("/proc");
-    if (processes == NULL) return sum;
-    for (const struct dirent *entry; (entry = readdir(processes)) != NULL;) {
-        pid_t pid = (pid_t)strtol(entry->d_name, NULL, 10);
+    if (processes == nullptr) return sum;
+    for (const struct dirent *entry; (entry = readdir(processes)) != nullptr;) {
+        pid_t pid = (pid_t)strtol(entry->d_name, nullptr, 10);
         if (pid > 0 && getpgid(pid) == g->leader.pid) add_process(pid, &sum);
     }
     closedir(processes);
@@ -186,7 +186,7 @@ struct process_group_usage process_group_usage(const struct process_group *g) {
 
 double process_groups_cpu_seconds(void) {
     double seconds = stopped_cpu_seconds + clock_cpu_seconds(0);
-    for (const struct process_group *g = running; g != NULL; g = g->next)
+    for (const struct process_group *g = running; g != nullptr; g = g->next)
         seconds += process_group_usage(g).cpu_seconds;
     return seconds;
 }

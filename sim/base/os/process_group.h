@@ -26,8 +26,8 @@ struct process_group {
 /* True if the file is a script or a binary, and not a shared library. Its mode is not checked. */
 bool process_group_can_run(const char *path);
 
-/* Executes a program, confined and with default signal handling. Its path is the first of the arguments, which end in NULL. It adds the variables in
- * `defaults`, which are names and values up to a NULL, unless they are set. On failure, returns false
+/* Executes a program, confined and with default signal handling. Its path is the first of the arguments, which end in nullptr. It adds the variables in
+ * `defaults`, which are names and values up to a nullptr, unless they are set. On failure, returns false
  * and sets os_error. `g` is borrowed until process_group_stop(). */
 bool process_group_start(struct process_group *g, const char *const *arguments,
                          const char *const *defaults, struct confined_program kind);

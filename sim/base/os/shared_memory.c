@@ -7,12 +7,12 @@
 
 void *shared_memory_new(size_t size) {
     void *memory =
-        mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+        mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
     if (memory != MAP_FAILED) return memory;
     os_fail("mmap");
-    return NULL;
+    return nullptr;
 }
 
 void shared_memory_free(void *memory, size_t size) {
-    if (memory != NULL) munmap(memory, size);
+    if (memory != nullptr) munmap(memory, size);
 }

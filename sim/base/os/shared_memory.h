@@ -6,9 +6,9 @@
 #include <stddef.h>
 
 /* Returns zeroed memory, whose pages are allocated when they are first used. On failure, returns
- * NULL and sets os_error. */
+ * nullptr and sets os_error. */
 void *shared_memory_new(size_t size);
-/* Does nothing if `memory` is NULL. */
+/* Does nothing if `memory` is nullptr. */
 void shared_memory_free(void *memory, size_t size);
 
 #endif

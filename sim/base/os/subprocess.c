@@ -30,12 +30,12 @@ static pid_t *find_own_child(pid_t id) {
     pid_t *ids = own_children.items;
     for (uint32_t i = 0; i < own_children.count; i++)
         if (ids[i] == id) return &ids[i];
-    return NULL;
+    return nullptr;
 }
 
 static void forget_own_child(pid_t id) {
     pid_t *place = find_own_child(id);
-    if (place != NULL) *place = ((const pid_t *)own_children.items)[--own_children.count];
+    if (place != nullptr) *place = ((const pid_t *)own_children.items)[--own_children.count];
 }
 
 /* Collects the orphans that have ended. Returns false if this process has no child left. */
@@ -43,8 +43,8 @@ static bool reap_orphans(void) {
     for (;;) {
         siginfo_t ended = {0};
         if (waitid(P_ALL, 0, &ended, WEXITED | WNOHANG | WNOWAIT) != 0) return false;
-        if (ended.si_pid == 0 || find_own_child(ended.si_pid) != NULL) return true;
-        waitpid(ended.si_pid, NULL, 0);
+        if (ended.si_pid == 0 || find_own_child(ended.si_pid) != nullptr) return true;
+        waitpid(ended.si_pid, nullptr, 0);
     }
 }
 
@@ -62,7 +62,7 @@ void subprocess_await_orphans(void) {
 static void isolate_child(pid_t parent) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (getppid() != parent) _exit(1); /* The parent died before the signal was requested. */
-    own_sideline.work = NULL;
+    own_sideline.work = nullptr;
     adopts_orphans = false;
     signal(SIGINT, SIG_IGN);
     signal(SIGTERM, SIG_IGN);
@@ -77,7 +77,7 @@ static void isolate_child(pid_t parent) {
 static bool spawn(struct subprocess *p) {
     assert(p->state != SUBPROCESS_RUNNING);
     pid_t parent = getpid();
-    fflush(NULL); /* Otherwise the child would write the buffered output again. */
+    fflush(nullptr); /* Otherwise the child would write the buffered output again. */
     p->pid = fork();
     p->state = p->pid < 0 ? SUBPROCESS_FAILED : SUBPROCESS_RUNNING;
     p->signal = p->exit_status = 0;
@@ -89,7 +89,7 @@ static bool spawn(struct subprocess *p) {
     return p->pid == 0;
 }
 
-static struct subprocess_progress *own_progress; /* NULL: this process is not a child. */
+static struct subprocess_progress *own_progress; /* nullptr: this process is not a child. */
 static uint32_t own_hang_seconds;
 
 static void fail_for_shortage(const char *purpose) {
@@ -107,8 +107,8 @@ bool subprocess_start(struct subprocess *p) {
         own_hang_seconds = p->hang_seconds;
         shortage_set_handler(fail_for_shortage);
         crash_catch();
-        setvbuf(stdout, NULL, _IONBF, 0);
-        if (p->prepare != NULL) p->prepare();
+        setvbuf(stdout, nullptr, _IONBF, 0);
+        if (p->prepare != nullptr) p->prepare();
         subprocess_set_quiet(p->is_quiet);
         crash_keep(&own_progress->crash);
         p->work(p->context);
@@ -131,7 +131,7 @@ static void redirect_output(int target) {
 static void halt_at_undefined_behaviour(void) {
     const char *own = getenv("UBSAN_OPTIONS");
     char *options;
-    if (asprintf(&options, "%s:halt_on_error=1", own != NULL ? own : "") < 0) _exit(1);
+    if (asprintf(&options, "%s:halt_on_error=1", own != nullptr ? own : "") < 0) _exit(1);
     setenv("UBSAN_OPTIONS", options, 1);
 }
 
@@ -139,20 +139,20 @@ bool subprocess_start_program(struct subprocess *p, struct subprocess_program pr
                               int *output) {
     int ends[2];
     *p = (struct subprocess){.state = SUBPROCESS_FAILED};
-    if (output != NULL && pipe2(ends, O_CLOEXEC) != 0) return os_fail("pipe");
+    if (output != nullptr && pipe2(ends, O_CLOEXEC) != 0) return os_fail("pipe");
     if (spawn(p)) {
-        if (output != NULL) redirect_output(ends[1]);
+        if (output != nullptr) redirect_output(ends[1]);
         else subprocess_set_quiet(true);
-        if (program.variable != NULL) setenv(program.variable, program.value, 1);
+        if (program.variable != nullptr) setenv(program.variable, program.value, 1);
         halt_at_undefined_behaviour();
-        if (program.prepare != NULL) program.prepare(program.context);
+        if (program.prepare != nullptr) program.prepare(program.context);
         char *const *arguments; /* execv() does not modify them, but its type lacks the const. */
         memcpy((void *)&arguments, (const void *)&program.arguments, sizeof arguments);
         execv(arguments[0], arguments);
         fprintf(stderr, "%s: %s\n", arguments[0], strerror(errno));
         _exit(1);
     }
-    if (output != NULL) {
+    if (output != nullptr) {
         fcntl(ends[0], F_SETFL, O_NONBLOCK); /* The child still blocks when the pipe is full. */
         close(ends[1]);
         if (p->state == SUBPROCESS_FAILED) close(ends[0]);
@@ -164,18 +164,18 @@ bool subprocess_start_program(struct subprocess *p, struct subprocess_program pr
 /* ---- in the child ---- */
 
 _Atomic uint64_t *subprocess_heartbeat(void) {
-    return own_progress != NULL ? &own_progress->heartbeat : NULL;
+    return own_progress != nullptr ? &own_progress->heartbeat : nullptr;
 }
 
 uint32_t subprocess_hang_seconds(void) { return own_hang_seconds; }
 
 void subprocess_beat(void) {
-    if (own_progress != NULL) own_progress->heartbeat++;
+    if (own_progress != nullptr) own_progress->heartbeat++;
 }
 
-_Noreturn void subprocess_fail(void) {
+[[noreturn]] void subprocess_fail(void) {
     assert(os_error.number != 0);
-    if (own_progress == NULL) {
+    if (own_progress == nullptr) {
         fflush(stdout);
         os_error_print("continue");
         _exit(EXIT_INTERNAL);
@@ -213,9 +213,9 @@ static void reap(struct subprocess *p, int options) {
     p->cpu_seconds = seconds_of_timeval(&usage.ru_utime) + seconds_of_timeval(&usage.ru_stime);
     p->signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
     p->exit_status = WIFEXITED(status) ? WEXITSTATUS(status) : 0;
-    bool is_done = p->progress != NULL ? p->progress->is_done : status == 0;
+    bool is_done = p->progress != nullptr ? p->progress->is_done : status == 0;
     p->state = is_done ? SUBPROCESS_DONE : SUBPROCESS_DIED;
-    if (p->progress == NULL || p->progress->error.number == 0) return;
+    if (p->progress == nullptr || p->progress->error.number == 0) return;
     p->state = SUBPROCESS_FAILED;
     os_error = p->progress->error;
 }
@@ -240,7 +240,7 @@ void subprocess_backoff(uint32_t *pause_us) {
     enum { PAUSE_US_MIN = 100, PAUSE_US_MAX = 20000 }; /* Most runs take about a millisecond. */
     if (*pause_us < PAUSE_US_MIN) *pause_us = PAUSE_US_MIN;
     struct subprocess_sideline sideline = subprocess_set_sideline((struct subprocess_sideline){0});
-    if (sideline.work != NULL) sideline.work(sideline.context, *pause_us);
+    if (sideline.work != nullptr) sideline.work(sideline.context, *pause_us);
     else usleep(*pause_us);
     own_sideline = sideline;
     if (*pause_us < PAUSE_US_MAX) *pause_us *= 2;

@@ -42,7 +42,7 @@ enum subprocess_state {
 
 struct subprocess {
     /* The caller of subprocess_start() sets these. */
-    void (*prepare)(void); /* Called in the child before its output is redirected; may be NULL. */
+    void (*prepare)(void); /* Called in the child before its output is redirected; may be nullptr. */
     void (*work)(void *context);
     void *context;
     struct subprocess_progress *progress; /* Borrowed until the child has ended. */
@@ -67,13 +67,13 @@ struct subprocess {
 bool subprocess_start(struct subprocess *p);
 
 struct subprocess_program {
-    const char *const *arguments;   /* The path comes first, and NULL last. */
-    const char *variable, *value;   /* An environment variable to set; NULL: none. */
-    void (*prepare)(void *context); /* Called in the child just before exec; may be NULL. */
+    const char *const *arguments;   /* The path comes first, and nullptr last. */
+    const char *variable, *value;   /* An environment variable to set; nullptr: none. */
+    void (*prepare)(void *context); /* Called in the child just before exec; may be nullptr. */
     void *context;
 };
 /* Initializes `p` and executes a program in a new child. `output` receives a non-blocking pipe with
- * the program's stdout and stderr, which the caller closes; if it is NULL, they are discarded. A
+ * the program's stdout and stderr, which the caller closes; if it is nullptr, they are discarded. A
  * program that cannot be executed prints the cause there and exits with status 1. */
 bool subprocess_start_program(struct subprocess *p, struct subprocess_program program, int *output);
 
@@ -83,7 +83,7 @@ enum subprocess_state subprocess_poll(struct subprocess *p);
 void subprocess_backoff(uint32_t *pause_us);
 /* Work that this process does in place of those sleeps. It must return after about `pause_us`. */
 struct subprocess_sideline {
-    void (*work)(void *context, uint32_t pause_us); /* NULL: none. */
+    void (*work)(void *context, uint32_t pause_us); /* nullptr: none. */
     void *context;
 };
 /* Returns the previous one. It applies neither to the waits of that work, nor in a child. */
@@ -105,14 +105,14 @@ static inline double subprocess_silent_seconds(const struct subprocess *p) {
 
 /* ---- in the child ---- */
 
-/* Returns the heartbeat of this child, or NULL in a process that is not a child. */
+/* Returns the heartbeat of this child, or nullptr in a process that is not a child. */
 _Atomic uint64_t *subprocess_heartbeat(void);
 /* Increments that heartbeat. It does nothing in a process that is not a child. */
 void subprocess_beat(void);
 uint32_t subprocess_hang_seconds(void); /* That of this child, or 0. */
 /* Exits because of os_error, which a child passes to its parent and another process prints. In a
  * child, shortage_exit() does the same. */
-_Noreturn void subprocess_fail(void);
+[[noreturn]] void subprocess_fail(void);
 /* Discards stdout and stderr, or sends both unbuffered to the parent's stderr. The code under test
  * never writes to the parent's stdout, which may carry JSON. */
 void subprocess_set_quiet(bool is_quiet);

@@ -10,7 +10,6 @@ volatile char system_call_trap_is_on;
 
 #include <errno.h>
 #include <link.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <ucontext.h>
@@ -54,7 +53,7 @@ static void on_signal(int number, siginfo_t *info, void *context) {
 static int exempt_libc(struct dl_phdr_info *object, size_t size, void *unused) {
     (void)size, (void)unused;
     const char *slash = strrchr(object->dlpi_name, '/');
-    if (slash == NULL || strncmp(slash, "/libc.so.", strlen("/libc.so.")) != 0) return 0;
+    if (slash == nullptr || strncmp(slash, "/libc.so.", strlen("/libc.so.")) != 0) return 0;
     for (size_t i = 0; i < object->dlpi_phnum; i++) {
         const ElfW(Phdr) *segment = &object->dlpi_phdr[i];
         if (segment->p_type == PT_LOAD && (segment->p_flags & PF_X))
@@ -68,16 +67,16 @@ void system_call_trap_install(void (*handler)(int number, siginfo_t *, void *con
     const struct sigaction action = {.sa_sigaction = on_signal,
                                      .sa_flags = SA_SIGINFO | SA_NODEFER};
     on_trap = handler;
-    sigaction(SIGSYS, &action, NULL);
-    dl_iterate_phdr(exempt_libc, NULL);
+    sigaction(SIGSYS, &action, nullptr);
+    dl_iterate_phdr(exempt_libc, nullptr);
 }
 
 static bool has_debugger(void) {
     static const char field[] = "TracerPid:\t";
     FILE *status = fopen("/proc/self/status", "re");
-    if (status == NULL) return false;
+    if (status == nullptr) return false;
     bool is_traced = false;
-    for (char line[128]; fgets(line, sizeof line, status) != NULL;)
+    for (char line[128]; fgets(line, sizeof line, status) != nullptr;)
         if (strncmp(line, field, strlen(field)) == 0) is_traced = line[strlen(field)] != '0';
     fclose(status);
     return is_traced;

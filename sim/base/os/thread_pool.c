@@ -21,7 +21,7 @@ static void *run_thread(void *context) {
     while (!pool->is_stopping)
         if (!run_item(pool)) pthread_cond_wait(&pool->has_items, &pool->lock);
     pthread_mutex_unlock(&pool->lock);
-    return NULL;
+    return nullptr;
 }
 
 /* The threads block all signals, because signal handlers may jump into the stack of the caller. */
@@ -29,15 +29,15 @@ void thread_pool_begin(struct thread_pool *pool, uint32_t threads) {
     sigset_t all, before;
     pool->count = pool->items = pool->next = pool->finished = 0;
     pool->is_stopping = false;
-    pthread_mutex_init(&pool->lock, NULL);
-    pthread_cond_init(&pool->has_items, NULL);
-    pthread_cond_init(&pool->is_finished, NULL);
+    pthread_mutex_init(&pool->lock, nullptr);
+    pthread_cond_init(&pool->has_items, nullptr);
+    pthread_cond_init(&pool->is_finished, nullptr);
     sigfillset(&all);
     pthread_sigmask(SIG_SETMASK, &all, &before);
     while (pool->count < threads &&
-           pthread_create(&pool->threads[pool->count], NULL, run_thread, pool) == 0)
+           pthread_create(&pool->threads[pool->count], nullptr, run_thread, pool) == 0)
         pool->count++;
-    pthread_sigmask(SIG_SETMASK, &before, NULL);
+    pthread_sigmask(SIG_SETMASK, &before, nullptr);
 }
 
 void thread_pool_start(struct thread_pool *pool, void (*work)(void *context, uint32_t item),
@@ -64,7 +64,7 @@ void thread_pool_end(struct thread_pool *pool) {
     pool->is_stopping = true;
     pthread_cond_broadcast(&pool->has_items);
     pthread_mutex_unlock(&pool->lock);
-    for (uint32_t i = 0; i < pool->count; i++) pthread_join(pool->threads[i], NULL);
+    for (uint32_t i = 0; i < pool->count; i++) pthread_join(pool->threads[i], nullptr);
     pthread_cond_destroy(&pool->has_items);
     pthread_cond_destroy(&pool->is_finished);
     pthread_mutex_destroy(&pool->lock);

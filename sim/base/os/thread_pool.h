@@ -8,7 +8,6 @@
 #define THREAD_POOL_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { THREAD_POOL_MAX = 255 };

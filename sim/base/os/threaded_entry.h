@@ -5,7 +5,6 @@
 
 #include <link.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -15,7 +14,7 @@
 enum { THREADED_TICK_SIGNAL = SIGPROF, THREADED_TICK_MS = 50 };
 
 struct threaded_services {
-    /* The readable name of the function that starts at this address; NULL in a system library. It is
+    /* The readable name of the function that starts at this address; nullptr in a system library. It is
      * valid for ever. */
     const char *(*function_name)(uintptr_t address);
     /* The real thread's variables of a module with thread-local storage. */
@@ -24,7 +23,7 @@ struct threaded_services {
     int (*visit_objects)(int (*visit)(struct dl_phdr_info *, size_t, void *), void *context);
     void (*start_ticks)(void);         /* Does nothing if this process already gets them. */
     volatile char *traps_system_calls; /* system_call_trap.h; start_ticks() renews it in a child. */
-    /* The program's hooks of LLVM's SanitizerCoverage; NULL if it has none. */
+    /* The program's hooks of LLVM's SanitizerCoverage; nullptr if it has none. */
     void (*add_counters)(char *begin, char *end);
     void (*add_counted_code)(const uintptr_t *begin, const uintptr_t *end);
     void (*note_limit)(const char *limit); /* See sim/base/common/limit.h. */
@@ -43,7 +42,7 @@ struct threaded_exports {
 /* The runtime exports this as `raftsim_runtime`. */
 struct threaded_entry {
     void (*prepare)(const struct threaded_services *); /* Before the library is loaded. */
-    /* After that. Returns the implementation that the simulator calls, or NULL and the reason. */
+    /* After that. Returns the implementation that the simulator calls, or nullptr and the reason. */
     const void *(*adopt)(const struct threaded_exports *, char *error, size_t size);
     /* For a signal handler with SA_NODEFER. Does not return if the signal ends a simulated thread. */
     void (*signal)(int number, const siginfo_t *, void *context);

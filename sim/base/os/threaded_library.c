@@ -14,7 +14,7 @@ bool threaded_library_is(const char *path) { return elf_symbol_is_exported(path,
 const void *threaded_library_open(const char *path, const char *symbol, char *error, size_t size) {
     (void)path, (void)symbol;
     snprintf(error, size, "it uses raftsim/threaded.h, which needs glibc on x86-64 or AArch64");
-    return NULL;
+    return nullptr;
 }
 
 void threaded_library_offer_signal(int number, siginfo_t *info, void *context) {
@@ -27,16 +27,16 @@ void threaded_library_measure(const struct host_impl *impl, void *node, struct u
     (void)impl, (void)node, (void)out;
 }
 
-const char *threaded_library_without_preemption(void) { return NULL; }
+const char *threaded_library_without_preemption(void) { return nullptr; }
 
 const char *threaded_library_path(size_t number) {
     (void)number;
-    return NULL;
+    return nullptr;
 }
 
 const struct link_map *threaded_library_files(size_t number) {
     (void)number;
-    return NULL;
+    return nullptr;
 }
 
 #else
@@ -79,7 +79,7 @@ static struct sigaction displaced[NSIG];
 /* The instruction faults again, and the signal then reaches the displaced handler. A trap need not. */
 static void intercept_fault(int number, siginfo_t *info, void *context) {
     threaded_library_offer_signal(number, info, context);
-    sigaction(number, &displaced[number], NULL);
+    sigaction(number, &displaced[number], nullptr);
     if (number == SIGTRAP || info->si_code <= 0) raise(number);
 }
 
@@ -89,7 +89,7 @@ void threaded_library_intercept_faults(void) {
     const struct sigaction action = {.sa_sigaction = intercept_fault,
                                      .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER};
     if (runtime_count == 0) return;
-    sigaltstack(&(stack_t){.ss_sp = stack, .ss_size = sizeof stack}, NULL);
+    sigaltstack(&(stack_t){.ss_sp = stack, .ss_size = sizeof stack}, nullptr);
     for (size_t i = 0; i < sizeof faults / sizeof faults[0]; i++)
         sigaction(faults[i], &action, &displaced[faults[i]]);
 }
@@ -106,8 +106,8 @@ static void start_ticks(void) {
     if (has_ticks) return;
     has_ticks = true;
     system_call_trap_install(threaded_library_offer_signal);
-    sigaction(THREADED_TICK_SIGNAL, &action, NULL);
-    setitimer(ITIMER_PROF, &(struct itimerval){period, period}, NULL);
+    sigaction(THREADED_TICK_SIGNAL, &action, nullptr);
+    setitimer(ITIMER_PROF, &(struct itimerval){period, period}, nullptr);
 }
 
 /* ---- the other services ---- */
@@ -159,7 +159,7 @@ static void unload_all(void) {
 
 __attribute__((destructor)) static void end_trap(void) { system_call_trap_is_on = 0; }
 
-/* Returns the handle, or NULL and the reason. A debugger opens the path, too, so it has no "self". */
+/* Returns the handle, or nullptr and the reason. A debugger opens the path, too, so it has no "self". */
 static void *load_runtime(char *error, size_t size) {
     static char path[64];
     if (path[0] == 0) {
@@ -167,14 +167,14 @@ static void *load_runtime(char *error, size_t size) {
         if (file < 0 || write(file, threaded_runtime, threaded_runtime_size) !=
                             (ssize_t)threaded_runtime_size) {
             snprintf(error, size, "cannot copy the runtime into memory: %s", strerror(errno));
-            return NULL;
+            return nullptr;
         }
         snprintf(path, sizeof path, "/proc/%ld/fd/%d", (long)getpid(), file);
-        pthread_atfork(NULL, NULL, forget_ticks);
+        pthread_atfork(nullptr, nullptr, forget_ticks);
         atexit(unload_all);
     }
     void *handle = dlmopen(LM_ID_NEWLM, path, RTLD_NOW);
-    if (handle == NULL) snprintf(error, size, "cannot load the runtime: %s", dlerror());
+    if (handle == nullptr) snprintf(error, size, "cannot load the runtime: %s", dlerror());
     return handle;
 }
 
@@ -190,7 +190,7 @@ static bool is_sanitized(const char *path) {
 /* The dynamic linker has little room for the initial-exec variables of libraries that are loaded late. */
 static void explain_load_error(const char *reason, char *error, size_t size) {
     const char *detail = strstr(reason, ": cannot allocate memory in static TLS block");
-    if (detail == NULL) snprintf(error, size, "%s", reason);
+    if (detail == nullptr) snprintf(error, size, "%s", reason);
     else
         snprintf(error, size,
                  "%.*s has initial-exec thread-local variables that do not fit; link without it, "
@@ -204,15 +204,15 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
         snprintf(error, size,
                  "a library with threads cannot use -fsanitize; for fuzzing, build it with "
                  "-fsanitize-coverage=inline-8bit-counters,pc-table");
-        return NULL;
+        return nullptr;
     }
     if (runtime_count == RUNTIMES_MAX) {
         snprintf(error, size, "%d libraries with threads are loaded already", RUNTIMES_MAX);
-        return NULL;
+        return nullptr;
     }
     snprintf(operation, sizeof operation, "load %s", path);
     void *runtime = load_runtime(error, size);
-    if (runtime == NULL) return NULL;
+    if (runtime == nullptr) return nullptr;
     const struct threaded_entry *entry = dlsym(runtime, "raftsim_runtime");
     Lmid_t namespace;
     dlinfo(runtime, RTLD_DI_LMID, &namespace);
@@ -224,23 +224,23 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
     system_call_trap_begin_loading();
     void *library = dlmopen(namespace, path, RTLD_NOW);
     system_call_trap_is_on = 0;
-    if (library == NULL) {
+    if (library == nullptr) {
         explain_load_error(dlerror(), error, size);
-        return NULL;
+        return nullptr;
     }
     const struct threaded_exports exports = {dlsym(library, marker), symbol,
                                              dlsym(library, symbol)};
-    if (exports.symbol != NULL) return entry->adopt(&exports, error, size);
+    if (exports.symbol != nullptr) return entry->adopt(&exports, error, size);
     snprintf(error, size, "it exports no symbol '%s'", symbol);
-    return NULL;
+    return nullptr;
 }
 
 const char *threaded_library_path(size_t number) {
-    return number < runtime_count ? library_paths[number] : NULL;
+    return number < runtime_count ? library_paths[number] : nullptr;
 }
 
 const struct link_map *threaded_library_files(size_t number) {
-    return number < runtime_count ? library_files[number] : NULL;
+    return number < runtime_count ? library_files[number] : nullptr;
 }
 
 void threaded_library_measure(const struct host_impl *impl, void *node, struct usage *out) {
@@ -250,7 +250,7 @@ void threaded_library_measure(const struct host_impl *impl, void *node, struct u
 const char *threaded_library_without_preemption(void) {
     for (size_t i = 0; i < runtime_count; i++)
         if (runtimes[i]->lacks_preemption_points()) return library_paths[i];
-    return NULL;
+    return nullptr;
 }
 
 #endif

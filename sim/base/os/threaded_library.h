@@ -8,7 +8,6 @@
 
 #include <link.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/common/usage.h"
@@ -17,17 +16,17 @@
 bool threaded_library_is(const char *path);
 
 /* Loads the library until the process ends, and returns the implementation that runs its `symbol`
- * under the runtime. Otherwise returns NULL, and writes the reason. `symbol` is borrowed for ever. */
+ * under the runtime. Otherwise returns nullptr, and writes the reason. `symbol` is borrowed for ever. */
 const void *threaded_library_open(const char *path, const char *symbol, char *error, size_t size);
 
 usage_measure threaded_library_measure;
 
 /* The path of a library whose runs so far, in any worker, have had several threads and almost no
- * preemption points; NULL if there is none. */
+ * preemption points; nullptr if there is none. */
 const char *threaded_library_without_preemption(void);
-/* The path of each loaded library, counted from 0; NULL after the last one. */
+/* The path of each loaded library, counted from 0; nullptr after the last one. */
 const char *threaded_library_path(size_t number);
-/* The dynamic linker's list of that library and its dependencies; NULL after the last one. */
+/* The dynamic linker's list of that library and its dependencies; nullptr after the last one. */
 const struct link_map *threaded_library_files(size_t number);
 
 /* For the handler of a fatal signal, which must have SA_NODEFER. If a simulated thread has caused the

@@ -30,5 +30,5 @@ void warning_print(const char *kind, const char *format, ...) {
 }
 
 const struct warning *warning_at(size_t position) {
-    return position < warning_count ? &warnings[position] : NULL;
+    return position < warning_count ? &warnings[position] : nullptr;
 }

@@ -14,7 +14,7 @@ struct warning {
 
 /* Prints one printable line on stderr, unless it has been printed before. */
 __attribute__((format(printf, 2, 3))) void warning_print(const char *kind, const char *format, ...);
-/* Returns NULL after the last one. */
+/* Returns nullptr after the last one. */
 const struct warning *warning_at(size_t position);
 
 #endif

@@ -15,12 +15,12 @@ static char state_of(pid_t pid) {
     char path[64], line[256];
     snprintf(path, sizeof path, "/proc/%ld/stat", (long)pid);
     FILE *file = fopen(path, "r");
-    if (file == NULL) return 'S';
+    if (file == nullptr) return 'S';
     size_t count = fread(line, 1, sizeof line - 1, file);
     fclose(file);
     line[count] = 0;
     const char *name_end = strrchr(line, ')'); /* The name of the program may contain any byte. */
-    if (name_end == NULL || name_end[1] != ' ') return 'S';
+    if (name_end == nullptr || name_end[1] != ' ') return 'S';
     return name_end[2];
 }
 

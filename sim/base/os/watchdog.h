@@ -8,7 +8,6 @@
 #define WATCHDOG_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -38,7 +38,7 @@ void client_checker_show(struct client_checker *c, struct client_reply reply) {
 const struct client_reply *client_checker_floor(const struct client_checker *c, uint64_t replies) {
     if (replies > c->closed_count) return &c->replies[(c->closed_count + 1) % REPLIES_MAX];
     const struct client_reply *highest = &c->replies[replies % REPLIES_MAX];
-    return highest->position != 0 && c->reply_count - replies < REPLIES_MAX ? highest : NULL;
+    return highest->position != 0 && c->reply_count - replies < REPLIES_MAX ? highest : nullptr;
 }
 
 void client_checker_set_floor(struct client_checker *c, uint64_t position) {
@@ -51,15 +51,15 @@ void client_checker_set_floor(struct client_checker *c, uint64_t position) {
 static struct client_operation *add_operation(struct client_checker *c, enum operation_kind kind,
                                               uint64_t id) {
     const struct client_operation *oldest = operations_oldest(&c->operations);
-    if (oldest != NULL && oldest->open_reply != 0) c->is_full = true;
+    if (oldest != nullptr && oldest->open_reply != 0) c->is_full = true;
     return operations_add(&c->operations, kind, id);
 }
 
 /* A command without a request counts as begun with the run, like those of a scenario's first logs. Returns
- * NULL if it may be a forgotten one. */
+ * nullptr if it may be a forgotten one. */
 static struct client_operation *find_command(struct client_checker *c, uint64_t id) {
     struct client_operation *op = operations_edit(&c->operations, OPERATION_COMMAND, id);
-    if (op != NULL || operations_oldest(&c->operations) != NULL) return op;
+    if (op != nullptr || operations_oldest(&c->operations) != nullptr) return op;
     return add_operation(c, OPERATION_COMMAND, id);
 }
 
@@ -75,7 +75,7 @@ static void renew(struct client_checker *c, struct client_operation *old) {
 void client_checker_request(struct client_checker *c, enum operation_kind kind, uint64_t id,
                             struct origin origin) {
     struct client_operation *op = operations_edit(&c->operations, kind, id);
-    if (op != NULL) {
+    if (op != nullptr) {
         op->has_live_request = !op->is_refused;
         op->is_refused = false;
         op->request_count++;
@@ -91,14 +91,14 @@ void client_checker_request(struct client_checker *c, enum operation_kind kind, 
 struct client_verdict client_checker_execute(struct client_checker *c, uint64_t command,
                                              uint64_t position) {
     struct client_operation *op = find_command(c, command);
-    if (op == NULL || op->position != 0) return no_fault;
+    if (op == nullptr || op->position != 0) return no_fault;
     op->position = position;
     if (op->open_reply != 0) {
         reply_at(c, op->open_reply)->position = position;
         op->open_reply = 0;
         close_replies(c);
     }
-    if (op->is_refused) return (struct client_verdict){CLIENT_FAULT_REFUSED, op, NULL};
+    if (op->is_refused) return (struct client_verdict){CLIENT_FAULT_REFUSED, op, nullptr};
     if (op->replies <= c->closed_count) return no_fault;
     return (struct client_verdict){CLIENT_FAULT_UNEXECUTED, op,
                                    client_checker_floor(c, op->replies)};
@@ -106,7 +106,7 @@ struct client_verdict client_checker_execute(struct client_checker *c, uint64_t 
 
 void client_checker_acknowledge(struct client_checker *c, uint64_t command, struct origin origin) {
     struct client_operation *op = find_command(c, command);
-    if (op == NULL || op->is_answered) return;
+    if (op == nullptr || op->is_answered) return;
     op->is_answered = true;
     add_reply(c, (struct client_reply){command, OPERATION_COMMAND, op->position, origin});
     if (op->position == 0) op->open_reply = c->reply_count;
@@ -115,37 +115,37 @@ void client_checker_acknowledge(struct client_checker *c, uint64_t command, stru
 struct client_verdict client_checker_refuse(struct client_checker *c, uint64_t command,
                                             bool is_late, struct origin origin) {
     struct client_operation *op = find_command(c, command);
-    if (op == NULL || op->has_live_request || (op->request_count > 1 && is_late)) return no_fault;
+    if (op == nullptr || op->has_live_request || (op->request_count > 1 && is_late)) return no_fault;
     op->is_refused = true;
     op->origin = origin;
-    return op->position != 0 ? (struct client_verdict){CLIENT_FAULT_REFUSED, op, NULL} : no_fault;
+    return op->position != 0 ? (struct client_verdict){CLIENT_FAULT_REFUSED, op, nullptr} : no_fault;
 }
 
 struct client_verdict client_checker_serve(struct client_checker *c, uint64_t read,
                                            uint64_t position, struct origin origin) {
     struct client_operation *op = operations_edit(&c->operations, OPERATION_READ, read);
-    if (op == NULL || op->is_answered) return no_fault;
+    if (op == nullptr || op->is_answered) return no_fault;
     op->is_answered = true;
     client_checker_show(c, (struct client_reply){read, OPERATION_READ, position, origin});
     const struct client_reply *floor = client_checker_floor(c, op->replies);
-    const bool is_stale = floor != NULL && (floor->position == 0 || floor->position > position);
+    const bool is_stale = floor != nullptr && (floor->position == 0 || floor->position > position);
     return (struct client_verdict){is_stale ? CLIENT_FAULT_STALE_READ : CLIENT_FAULT_NONE, op,
                                    floor};
 }
 
 struct client_verdict client_checker_conclude(const struct client_checker *c) {
     if (c->closed_count == c->reply_count) return no_fault;
-    return (struct client_verdict){CLIENT_FAULT_UNEXECUTED, NULL,
+    return (struct client_verdict){CLIENT_FAULT_UNEXECUTED, nullptr,
                                    client_checker_floor(c, c->reply_count)};
 }
 
 bool client_checker_has_one_request(const struct client_checker *c, uint64_t command) {
     const struct client_operation *op = operations_find(&c->operations, OPERATION_COMMAND, command);
-    return op != NULL && op->request_count == 1;
+    return op != nullptr && op->request_count == 1;
 }
 
 bool client_checker_is_open(const struct client_checker *c, uint64_t command) {
     if (c->closed_count == c->reply_count) return false;
     const struct client_operation *op = operations_find(&c->operations, OPERATION_COMMAND, command);
-    return op != NULL && op->open_reply != 0;
+    return op != nullptr && op->open_reply != 0;
 }

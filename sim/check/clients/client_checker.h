@@ -47,7 +47,7 @@ enum client_fault {
 struct client_verdict {
     enum client_fault fault;
     const struct client_operation *operation;
-    const struct client_reply *reply; /* Without a fault: what a read had to see, or NULL. */
+    const struct client_reply *reply; /* Without a fault: what a read had to see, or nullptr. */
 };
 
 void client_checker_reset(struct client_checker *c);
@@ -72,7 +72,7 @@ struct client_verdict client_checker_serve(struct client_checker *c, uint64_t re
 struct client_verdict client_checker_conclude(const struct client_checker *c);
 
 /* What an operation that began after that many replies must reflect: the oldest of them that is open, or
- * else the one with the highest position. NULL: nothing. */
+ * else the one with the highest position. nullptr: nothing. */
 const struct client_reply *client_checker_floor(const struct client_checker *c, uint64_t replies);
 bool client_checker_has_one_request(const struct client_checker *c, uint64_t command);
 /* True if the command is acknowledged, and not executed yet. */

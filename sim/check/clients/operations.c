@@ -10,27 +10,27 @@ static uint32_t bucket_of(uint64_t id) {
 }
 
 static const struct client_operation *item(const struct operations *table, uint64_t number) {
-    if (number == 0 || table->count - number >= OPERATIONS_MAX) return NULL;
+    if (number == 0 || table->count - number >= OPERATIONS_MAX) return nullptr;
     return &table->items[number % OPERATIONS_MAX];
 }
 
 /* The buckets are not cleared between runs. One that is outdated names no operation of its own. */
 static uint64_t newest_in(const struct operations *table, uint32_t bucket) {
     const struct client_operation *op = item(table, table->newest[bucket]);
-    return op != NULL && bucket_of(op->id) == bucket ? table->newest[bucket] : 0;
+    return op != nullptr && bucket_of(op->id) == bucket ? table->newest[bucket] : 0;
 }
 
 const struct client_operation *operations_find(const struct operations *table,
                                                enum operation_kind kind, uint64_t id) {
     const struct client_operation *op = item(table, newest_in(table, bucket_of(id)));
-    while (op != NULL && (op->id != id || op->kind != kind)) op = item(table, op->older);
+    while (op != nullptr && (op->id != id || op->kind != kind)) op = item(table, op->older);
     return op;
 }
 
 struct client_operation *operations_edit(struct operations *table, enum operation_kind kind,
                                          uint64_t id) {
     const struct client_operation *op = operations_find(table, kind, id);
-    return op != NULL ? &table->items[op - table->items] : NULL;
+    return op != nullptr ? &table->items[op - table->items] : nullptr;
 }
 
 struct client_operation *operations_add(struct operations *table, enum operation_kind kind,
@@ -43,5 +43,5 @@ struct client_operation *operations_add(struct operations *table, enum operation
 }
 
 const struct client_operation *operations_oldest(const struct operations *table) {
-    return table->count < OPERATIONS_MAX ? NULL : item(table, table->count - OPERATIONS_MAX + 1);
+    return table->count < OPERATIONS_MAX ? nullptr : item(table, table->count - OPERATIONS_MAX + 1);
 }

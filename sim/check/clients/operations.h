@@ -30,7 +30,7 @@ struct operations {
     struct client_operation items[OPERATIONS_MAX];
 };
 
-/* Both return NULL if the operation was never added, or is forgotten. */
+/* Both return nullptr if the operation was never added, or is forgotten. */
 const struct client_operation *operations_find(const struct operations *table,
                                                enum operation_kind kind, uint64_t id);
 struct client_operation *operations_edit(struct operations *table, enum operation_kind kind,
@@ -38,7 +38,7 @@ struct client_operation *operations_edit(struct operations *table, enum operatio
 
 struct client_operation *operations_add(struct operations *table, enum operation_kind kind,
                                         uint64_t id);
-/* The operation that operations_add() will forget, or NULL. */
+/* The operation that operations_add() will forget, or nullptr. */
 const struct client_operation *operations_oldest(const struct operations *table);
 
 #endif

@@ -9,9 +9,9 @@
 
 typedef unsigned long long ull; /* For printf. */
 
-const char *const action_point_names[] = {"", "save", "send", "apply", "answer", "end", NULL};
+const char *const action_point_names[] = {"", "save", "send", "apply", "answer", "end", nullptr};
 const char *const action_option_names[] = {"",      "pre-vote",  "check-quorum",
-                                           "lease", "batch-max", NULL};
+                                           "lease", "batch-max", nullptr};
 
 void action_text_nodes(node_set set, struct text *t) {
     for (node_set rest = set; rest != 0; rest &= rest - 1)
@@ -50,7 +50,7 @@ static void add_kept(struct text *t, const struct action *a) {
 }
 
 static void add_request(struct text *t, const struct action *a, const char *name) {
-    if (name != NULL) {
+    if (name != nullptr) {
         text_add(t, " %s", name);
         return;
     }
@@ -127,7 +127,7 @@ static void add_operand(struct text *t, const struct action *a, const char *name
     case OPERAND_JUMP: text_add(t, " %lluus", (ull)a->u.jump_us); return;
     case OPERAND_STALL:
         text_add(t, " %lluus", (ull)a->u.stall_us);
-        if (a->u.place != NULL) text_add(t, " in \"%s\"", a->u.place);
+        if (a->u.place != nullptr) text_add(t, " in \"%s\"", a->u.place);
         else add_nth(t, a);
         return;
     case OPERAND_SILENCE:
@@ -158,5 +158,5 @@ void action_text_named(const struct action *a, const char *name, char *text, siz
 }
 
 void action_text(const struct action *a, char *text, size_t size) {
-    action_text_named(a, NULL, text, size);
+    action_text_named(a, nullptr, text, size);
 }

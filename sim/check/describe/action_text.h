@@ -13,7 +13,7 @@
 
 enum { ACTION_TEXT_MAX = 768 }; /* The longest text, with its end. */
 
-/* In the order of enum crash_point and enum node_option; each list ends with NULL. */
+/* In the order of enum crash_point and enum node_option; each list ends with nullptr. */
 extern const char *const action_point_names[], *const action_option_names[];
 
 /* Writes a set as "n1 n2", or in braces. */
@@ -22,7 +22,7 @@ void action_text_set(node_set set, struct text *t);
 
 /* The action without its time. */
 void action_text(const struct action *a, char *text, size_t size);
-/* The same with the name that a scenario gave the operation: propose n1 "x=1". NULL: none. */
+/* The same with the name that a scenario gave the operation: propose n1 "x=1". nullptr: none. */
 void action_text_named(const struct action *a, const char *name, char *text, size_t size);
 
 #endif

@@ -9,11 +9,11 @@
 
 /* ---- following ---- */
 
-/* Returns NULL if the connection is closed or forgotten. */
+/* Returns nullptr if the connection is closed or forgotten. */
 static struct past_connection *find(struct connection_history *h, const struct segment *g) {
     for (struct past_connection *k = h->connections; k < h->connections + CONNECTIONS_KEPT; k++)
         if (k->token != 0 && (k->token == g->source_token || k->token == g->target_token)) return k;
-    return NULL;
+    return nullptr;
 }
 
 static void count_close(struct connection_history *h, const struct cluster *c,
@@ -35,10 +35,10 @@ static void count_close(struct connection_history *h, const struct cluster *c,
 static void follow(struct connection_history *h, const struct cluster *c, const struct packet *p,
                    const struct segment *g, bool has_bytes) {
     struct past_connection *k = find(h, g);
-    if (k == NULL && g->kind == SEGMENT_OPEN)
+    if (k == nullptr && g->kind == SEGMENT_OPEN)
         h->connections[h->opened_count++ % CONNECTIONS_KEPT] =
             (struct past_connection){g->source_token, p->source, p->target, .port = g->target.port};
-    if (k == NULL) return;
+    if (k == nullptr) return;
     k->is_accepted |= g->kind == SEGMENT_ACCEPT;
     k->has_reply |= has_bytes && p->target == k->dialler;
     if (g->kind != SEGMENT_CLOSE && g->kind != SEGMENT_RESET) return;

@@ -473,8 +473,8 @@ static void describe_nodes(const struct cluster *c, char *text, size_t size) {
 
 /* The evidence has those lines. */
 static const char *skip_notes(const char *lines) {
-    while (panic_text_after(lines, NOTE_MARK) != NULL ||
-           panic_text_after(lines, DETAIL_MARK) != NULL)
+    while (panic_text_after(lines, NOTE_MARK) != nullptr ||
+           panic_text_after(lines, DETAIL_MARK) != nullptr)
         lines = panic_text_next_line(lines);
     return lines;
 }
@@ -483,17 +483,17 @@ static void describe_panic(const struct cluster *c, char *text, size_t size) {
     struct text t = text_begin(text, size);
     for (uint32_t i = 0; i < c->record.fact_count; i++) {
         const struct fact *fact = &c->record.facts[i];
-        const char *end = fact->type == FACT_PANIC ? strchr(fact->u.panic.text, '\n') : NULL;
-        if (end != NULL) describe_lines(skip_notes(end + 1), &t);
+        const char *end = fact->type == FACT_PANIC ? strchr(fact->u.panic.text, '\n') : nullptr;
+        if (end != nullptr) describe_lines(skip_notes(end + 1), &t);
     }
     const struct probe *probe = probe_last_failure(c);
-    if (t.length == 0 && probe != NULL) describe_lines(probe->backtrace, &t);
+    if (t.length == 0 && probe != nullptr) describe_lines(probe->backtrace, &t);
 }
 
 static void add_stacks(struct text *t, const struct cluster *c, node_id id) {
     if (id == 0 || !c->processes[id].is_alive || t->is_cut) return;
     const char *stacks = c->driver->stacks(c, id);
-    if (stacks == NULL || skip_notes(stacks)[0] == 0) return;
+    if (stacks == nullptr || skip_notes(stacks)[0] == 0) return;
     text_add(t, "n%u:\n", id);
     describe_lines(skip_notes(stacks), t);
 }

@@ -78,14 +78,14 @@ static bool continues_turn(const struct exchange *e, const struct packet *p) {
 }
 
 static void add_packet(struct exchange *e, const struct cluster *c) {
-    const struct packet *packet = c->observer != NULL ? &c->action.packet.packet : NULL;
+    const struct packet *packet = c->observer != nullptr ? &c->action.packet.packet : nullptr;
     struct exchange_kind event = event_of(c, EXCHANGE_PACKET);
     event.source = c->record.source;
-    if (packet != NULL) performed_text_packet(c, packet, event.label, sizeof event.label);
+    if (packet != nullptr) performed_text_packet(c, packet, event.label, sizeof event.label);
     else snprintf(event.label, sizeof event.label, "packet");
     event.label_hash = hash_without_numbers(event.label);
     if (count_again(e, &event)) return;
-    if (packet == NULL || continues_turn(e, packet)) add_kind(e, &event);
+    if (packet == nullptr || continues_turn(e, packet)) add_kind(e, &event);
 }
 
 static void add_exchange_request(struct exchange *e, const struct cluster *c,
@@ -110,7 +110,7 @@ static bool has_refused_final_read(const struct cluster *c) {
 
 void exchange_observe(struct exchange *e, const struct cluster *c) {
     const struct step_record *r = &c->record;
-    if (r->effects == NULL || !node_set_has(c->reach, r->node)) return;
+    if (r->effects == nullptr || !node_set_has(c->reach, r->node)) return;
     enum node_role role = cluster_view(c, r->node)->role;
     if (role == NODE_CANDIDATE || role == NODE_PRECANDIDATE) e->candidates |= node_bit(r->node);
     if (r->source != 0) add_packet(e, c);

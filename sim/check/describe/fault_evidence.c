@@ -93,8 +93,8 @@ static void add_clues(const struct fault_history *h, struct choice_of_faults *s,
         (s->v->message != MESSAGE_TIMER_NOT_RESET || f->step >= s->first_step))
         clue_add(s->v, CLUE_WALL_JUMP);
     if (s->v->variant == VARIANT_VICTORY_EARLY) return; /* No write bears on missing votes. */
-    if (kind == PAST_CALL && strstr(f->text, "() fails for ") != NULL &&
-        strstr(f->text, "pread()") == NULL && h->crashes[f->node].step < f->step)
+    if (kind == PAST_CALL && strstr(f->text, "() fails for ") != nullptr &&
+        strstr(f->text, "pread()") == nullptr && h->crashes[f->node].step < f->step)
         clue_add(s->v, CLUE_FAILED_WRITE);
 }
 
@@ -117,13 +117,13 @@ static uint64_t distance(const struct choice_of_faults *s, const struct past_fau
 /* A torn record can hide what is written after it, so a crash before the first cited step counts like one after it. */
 static void choose_losses(const struct past_faults *list, struct choice_of_faults *s) {
     while (s->count < LOSSES_MAX) {
-        const struct past_fault *nearest = NULL;
+        const struct past_fault *nearest = nullptr;
         for (const struct past_fault *f = list->ring; f < list->ring + PAST_FAULTS_MAX; f++)
             if (f->number != 0 && f->step <= s->v->step && !is_chosen(s, f) &&
                 !is_cited_crash(s->v, f) &&
-                (nearest == NULL || distance(s, f) < distance(s, nearest)))
+                (nearest == nullptr || distance(s, f) < distance(s, nearest)))
                 nearest = f;
-        if (nearest == NULL) return;
+        if (nearest == nullptr) return;
         s->chosen[s->count++] = (struct chosen){nearest, PAST_CRASH};
     }
 }
@@ -181,7 +181,7 @@ static const struct evidence *cite_fault(const struct fault_history *h, struct c
     else text_add(&t, "%s", f->text);
     if (f->repeats > 0) text_add(&t, " (%llu more like it)", (unsigned long long)f->repeats);
     struct evidence *e = violation_add_evidence(s->v, f->step, f->node, "%s", line);
-    if (e == NULL) return NULL;
+    if (e == nullptr) return nullptr;
     struct evidence item = *e;
     item.is_fault = item.is_aside = true;
     for (; e > s->v->evidence && e - 1 != previous && precedes(h, chosen, e - 1); e--) *e = e[-1];
@@ -234,7 +234,7 @@ void fault_history_cite(const struct fault_history *h, const struct cluster *c,
         choose(h, &s);
     }
     qsort(s.chosen, s.count, sizeof s.chosen[0], compare_numbers);
-    const struct evidence *previous = NULL;
+    const struct evidence *previous = nullptr;
     for (uint32_t i = 0; i < s.count; i++) previous = cite_fault(h, &s, s.chosen[i], previous);
     cite_replacement(c, v);
     if (s.is_incomplete && cites_all)

@@ -191,13 +191,13 @@ static void note_late_packet(struct fault_history *h, const struct cluster *c,
 
 static void note_log_line(struct fault_history *h, const struct cluster *c, const struct fact *f) {
     const char *remark = performed_text_remark(f->u.text);
-    const char *place = h->delays[f->node].count > 0 ? performed_text_delay(f->u.text) : NULL;
+    const char *place = h->delays[f->node].count > 0 ? performed_text_delay(f->u.text) : nullptr;
     char line[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(line, sizeof line);
-    if (remark != NULL) {
+    if (remark != nullptr) {
         text_add(&t, "on n%u, %s", f->node, remark);
         append(h, c, PAST_CALL, f->node, line);
-    } else if (place != NULL) {
+    } else if (place != nullptr) {
         text_add(&t, "a task of n%u was delayed%s%s", f->node, place == f->u.text ? ": " : "",
                  place);
         h->delays[f->node].fault = append(h, c, PAST_DELAYED_TASK, f->node, line)->number;
@@ -225,9 +225,9 @@ static void note_crash(struct fault_history *h, const struct cluster *c, const s
     const struct files *files = c->disk_driver->files(c, f->node);
     note_interrupted_task(h, c, f->node);
     struct past_fault *fault =
-        append(h, c, PAST_CRASH, f->node, files != NULL ? files_lost(files) : "");
+        append(h, c, PAST_CRASH, f->node, files != nullptr ? files_lost(files) : "");
     fault->is_exit = record_is_exit(&c->record, f->node);
-    fault->crash = files != NULL ? lost_files_last_crash(files) : 0;
+    fault->crash = files != nullptr ? lost_files_last_crash(files) : 0;
     fault->lost_count = f->u.write;
     struct past_faults *copies = node_set_has(h->tearing, f->node) ? &h->tears : &h->losses;
     if (fault->lost_count > 0) copies->ring[copies->count++ % PAST_FAULTS_MAX] = *fault;
@@ -254,7 +254,7 @@ static void note_leader(struct fault_history *h, const struct cluster *c) {
 
 static void follow_state(struct fault_history *h, const struct cluster *c,
                          const struct performed *p) {
-    const node_id id = p->fact_count > 0 && c->record.effects != NULL ? c->record.node : 0;
+    const node_id id = p->fact_count > 0 && c->record.effects != nullptr ? c->record.node : 0;
     if (id != 0 && !cluster_may_have_delayed_task(c, id) && cluster_backlog(c, id) == 0 &&
         c->record.event != NODE_SAVED && c->record.event != NODE_CONTINUE)
         h->delays[id] = (struct delays){0};
@@ -268,13 +268,13 @@ void fault_history_add(struct fault_history *h, const struct cluster *c,
     const struct action *a = p->action;
     if (a->type == ACTION_STALL) {
         h->delays[a->node].count++;
-        h->delays[a->node].placed_us = a->u.place != NULL ? a->u.stall_us : 0;
+        h->delays[a->node].placed_us = a->u.place != nullptr ? a->u.stall_us : 0;
     }
     if (a->type == ACTION_TEAR_FILE) h->tearing |= node_bit(a->node);
     const bool is_store = !node_takes_commands(c->impl);
     /* In a random run, these would push a store's partitions out of the history. */
     const bool is_minor =
-        is_store && !c->is_scripted && (p->packet != NULL || a->type == ACTION_DISCONNECT);
+        is_store && !c->is_scripted && (p->packet != nullptr || a->type == ACTION_DISCONNECT);
     if (!is_minor && !extend_loss(h, c, p->action)) note_action(h, c, p);
     if (is_store) note_leader(h, c);
     note_late_packet(h, c, p);

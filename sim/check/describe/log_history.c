@@ -30,7 +30,7 @@ static uint64_t hash_without_values(const char *line) {
 static bool is_repeated_by_panic(const struct performed *p, const char *line) {
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++)
         if (f->type == FACT_PANIC &&
-            memmem(line, strlen(line), f->u.panic.text, strcspn(f->u.panic.text, "\n")) != NULL)
+            memmem(line, strlen(line), f->u.panic.text, strcspn(f->u.panic.text, "\n")) != nullptr)
             return true;
     return false;
 }
@@ -62,9 +62,9 @@ static void add_line(struct log_history *h, node_id id, uint64_t step, const cha
 
 /* The runtimes of raftsim log their faults, too. */
 static bool is_of_raftsim(const char *line) {
-    return performed_text_remark(line) != NULL || performed_text_delay(line) != NULL ||
+    return performed_text_remark(line) != nullptr || performed_text_delay(line) != nullptr ||
            (strncmp(line, "thread ", strlen("thread ")) == 0 &&
-            strstr(line, " wakes spuriously") != NULL);
+            strstr(line, " wakes spuriously") != nullptr);
 }
 
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
@@ -98,8 +98,8 @@ static bool is_shown(const struct selection *s, const struct past_line *line) {
     enum { COMPARED_MAX = LOG_HISTORY_TEXT_SIZE / 2 }; /* Either text may be cut off. */
     const char *text = line->text + strspn(line->text, "\t");
     const size_t length = strnlen(text, COMPARED_MAX);
-    if (s->message != NULL && (memmem(s->message, strlen(s->message), text, length) != NULL ||
-                               memmem(s->backtrace, strlen(s->backtrace), text, length) != NULL))
+    if (s->message != nullptr && (memmem(s->message, strlen(s->message), text, length) != nullptr ||
+                               memmem(s->backtrace, strlen(s->backtrace), text, length) != nullptr))
         return true;
     for (uint32_t i = 0; i < s->count; i++)
         if (s->items[i].line->hash == line->hash) return true;
@@ -118,7 +118,7 @@ static void select_latest(struct selection *s, node_set nodes, enum order order)
             latest = number;
         }
     }
-    if (best.line == NULL) return;
+    if (best.line == nullptr) return;
     struct selected *at = &s->items[s->count++];
     for (; at > s->items && at[-1].line->last > best.line->last; at--) *at = at[-1];
     *at = best;
@@ -148,7 +148,7 @@ void log_history_describe(const struct log_history *h, const struct violation *v
     if (v->is_found && v->check == CHECK_PANIC) s.message = v->text;
     for (int i = 0; i < LAST_LINES; i++) select_latest(&s, blamed, BY_LAST_OCCURRENCE);
     for (int i = 0; i < NEW_LINES; i++) select_latest(&s, blamed, BY_FIRST_OCCURRENCE);
-    for (int i = 0; i < OTHER_LINES && violation_waiting_for(v) != NULL; i++)
+    for (int i = 0; i < OTHER_LINES && violation_waiting_for(v) != nullptr; i++)
         select_latest(&s, all & ~blamed, BY_LAST_OCCURRENCE);
     for (uint32_t i = 0; i < s.count; i++) add_selected(&t, s.items[i]);
 }

@@ -96,7 +96,7 @@ static void add_abridged(const char *text, struct text *out) {
 
 static void add_command(const struct operation_names *names, uint64_t command, struct text *out) {
     const char *name = operation_name(names, command);
-    if (name != NULL) add_abridged(name, out);
+    if (name != nullptr) add_abridged(name, out);
     else if (client_of(command) == UINT16_MAX) text_add(out, "command"); /* Unnamed, of `start`. */
     else text_add(out, "c%u.%llu", client_of(command), (ull)number_of(command));
 }
@@ -276,7 +276,7 @@ static void add_heading(struct table *t) {
     }
     struct text remark = text_begin(row->remark, REMARK_SIZE);
     text_add(&remark, has_logs(t->source->cluster) ? "t1 is term 1" : "- is no command");
-    if (t->source->names->name_of == NULL) text_add(&remark, "; c0.7 is request 7 of client 0");
+    if (t->source->names->name_of == nullptr) text_add(&remark, "; c0.7 is request 7 of client 0");
 }
 
 /* A node in the midst of an event has not yet reported what that event has changed. */

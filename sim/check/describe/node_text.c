@@ -67,10 +67,10 @@ void crash_add_text(struct text *t, node_id id, bool is_exit, uint64_t count, co
 bool panic_repeats_kind(const char *kind, const char *message) {
     enum { QUOTED_MIN = 12 }; /* Later characters may differ, since a kind has no numbers. */
     const char *quote = strstr(kind, ": ");
-    if (quote != NULL && strlen(quote + 2) >= QUOTED_MIN &&
+    if (quote != nullptr && strlen(quote + 2) >= QUOTED_MIN &&
         strncmp(message, quote + 2, QUOTED_MIN) == 0)
         return true;
     static const char exits[] = "the server exits with ";
     if (strncmp(message, exits, strlen(exits)) == 0) return true;
-    return strchr(kind, '%') != NULL || strncmp(message, kind, strlen(kind)) == 0;
+    return strchr(kind, '%') != nullptr || strncmp(message, kind, strlen(kind)) == 0;
 }

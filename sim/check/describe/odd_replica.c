@@ -27,13 +27,13 @@ static uint64_t add_agreement(struct text *t, const struct kv_history *h, node_i
 
 static void add_snapshots(struct text *t, const struct wire_log *log, node_id node, uint64_t from,
                           uint64_t to) {
-    const struct wire_message *last = NULL;
+    const struct wire_message *last = nullptr;
     for (wire_id id = 1; id <= log->last; id++) {
         const struct wire_message *m = wire_at(log, id);
         if (m->kind == WIRE_SNAPSHOT && m->target == node && m->step > from && m->step <= to)
             last = m;
     }
-    if (last == NULL) text_add(t, "was sent no snapshot, and ");
+    if (last == nullptr) text_add(t, "was sent no snapshot, and ");
     else
         text_add(t, "was sent a snapshot, last in step %" PRIu64 " with index %" PRIu64 ", and ",
                  last->step, last->index);

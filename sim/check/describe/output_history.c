@@ -10,7 +10,7 @@
 static void note_transfer_type(struct past_transfer *transfer, const char *type, int length) {
     char item[EVIDENCE_LABEL_SIZE + 2];
     snprintf(item, sizeof item, " %.*s,", length, type);
-    if (strstr(transfer->types, item) != NULL) return;
+    if (strstr(transfer->types, item) != nullptr) return;
     const size_t used = strlen(transfer->types);
     struct text t = text_begin(transfer->types + used, sizeof transfer->types - used);
     text_add(&t, "%s", item);
@@ -29,7 +29,7 @@ static void note_packets(struct output_history *h, const struct cluster *c, node
         if (id == h->transfer.leader && sent->target == h->transfer.target)
             note_transfer_type(&h->transfer, label, length);
         const char *word = strcasestr(label, "snap");
-        if (!leads || word == NULL || word > label + length) continue;
+        if (!leads || word == nullptr || word > label + length) continue;
         struct text t = text_begin(h->snapshots[id].text, sizeof h->snapshots[id].text);
         h->snapshots[id].step = c->steps;
         text_add(&t, "n%u sent to n%u: %s", id, sent->target, label);
@@ -64,10 +64,10 @@ static bool is_cited(const struct violation *v, node_id id, uint64_t step) {
 
 void output_history_cite(const struct output_history *h, struct violation *v) {
     if (v->message == MESSAGE_TRANSFER_TIMED_OUT) cite_transfer(&h->transfer, v);
-    for (node_id id = 1; id <= NODE_MAX && violation_waiting_for(v) == NULL; id++) {
+    for (node_id id = 1; id <= NODE_MAX && violation_waiting_for(v) == nullptr; id++) {
         const struct past_snapshot *s = &h->snapshots[id];
         if (s->step == 0 || !is_cited(v, id, s->step)) continue;
         struct evidence *e = violation_add_evidence(v, s->step, id, "%s", s->text);
-        if (e != NULL) e->is_aside = true;
+        if (e != nullptr) e->is_aside = true;
     }
 }

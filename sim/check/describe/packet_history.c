@@ -51,14 +51,14 @@ void packet_history_add(struct packet_history *h, const struct cluster *c,
 
 static const struct handled_step *find_step(const struct packet_history *h, uint64_t step) {
     const struct handled_step *s = &h->steps[step % PACKET_HISTORY_STEPS];
-    return step != 0 && s->step == step ? s : NULL;
+    return step != 0 && s->step == step ? s : nullptr;
 }
 
 static const struct evidence_packet *packet_of(const struct packet_history *h,
                                                const struct evidence *e) {
     const struct handled_step *s = find_step(h, e->step);
-    if (s != NULL && s->target == 0) s = find_step(h, s->trigger);
-    if (s == NULL || s->target == 0 || s->target != e->node || e->is_fault) return NULL;
+    if (s != nullptr && s->target == 0) s = find_step(h, s->trigger);
+    if (s == nullptr || s->target == 0 || s->target != e->node || e->is_fault) return nullptr;
     return &s->packet;
 }
 
@@ -73,17 +73,17 @@ static bool answers(const struct wire_message *reply, const struct wire_message 
     return reply->kind == WIRE_ACCEPTED && request->index + request->entry_count == reply->index;
 }
 
-/* Returns the last packet before the reply with a request that fits it, or NULL. */
+/* Returns the last packet before the reply with a request that fits it, or nullptr. */
 static const struct evidence_packet *find_request(const struct packet_history *h,
                                                   const struct wire_log *log,
                                                   const struct wire_message *reply) {
     for (uint64_t step = reply->step; step > 0 && reply->step - step < PACKET_HISTORY_STEPS;
          step--) {
         const struct handled_step *s = find_step(h, step);
-        for (uint32_t i = 0; s != NULL && s->target == reply->source && i < s->messages.count; i++)
+        for (uint32_t i = 0; s != nullptr && s->target == reply->source && i < s->messages.count; i++)
             if (answers(reply, wire_at(log, s->messages.first + i))) return &s->packet;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- votes ---- */
@@ -93,19 +93,19 @@ static bool is_vote_reply(const char *label) {
     char type[EVIDENCE_LABEL_SIZE];
     struct text t = text_begin(type, sizeof type);
     text_add(&t, "%.*s", (int)strcspn(label, " {("), label);
-    return strcasestr(type, "vote") != NULL &&
-           (strcasestr(type, "reply") != NULL || strcasestr(type, "res") != NULL);
+    return strcasestr(type, "vote") != nullptr &&
+           (strcasestr(type, "reply") != nullptr || strcasestr(type, "res") != nullptr);
 }
 
 /* Adds the remark to the item about that packet, which is new unless a check has cited the packet. */
 static void cite_reply(const struct handled_step *s, const char *remark, struct violation *v) {
-    struct evidence *item = NULL;
+    struct evidence *item = nullptr;
     for (struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
         if (e->step == s->step && e->node == s->target && !e->is_fault) item = e;
-    if (item == NULL)
+    if (item == nullptr)
         item = violation_add_evidence(v, s->step, s->target, "n%u received a vote reply from n%u",
                                       s->target, s->packet.source);
-    if (item == NULL) return;
+    if (item == nullptr) return;
     const size_t length = strlen(item->text);
     struct text t = text_begin(item->text + length, sizeof item->text - length);
     text_add(&t, "%s", remark);
@@ -115,17 +115,17 @@ static void cite_reply(const struct handled_step *s, const char *remark, struct 
 static void cite_suspect_votes(const struct packet_history *h, struct violation *v) {
     const struct handled_step *first[NODE_MAX + 1] = {0};
     const struct handled_step *victory = find_step(h, h->victory_step);
-    const uint64_t deciding = victory != NULL ? victory->trigger : 0;
+    const uint64_t deciding = victory != nullptr ? victory->trigger : 0;
     const uint64_t start = h->term_steps[h->winner];
     for (uint64_t step = start; start != 0 && step <= h->victory_step; step++) {
         const struct handled_step *s = find_step(h, step);
-        if (s == NULL || s->target != h->winner) continue;
+        if (s == nullptr || s->target != h->winner) continue;
         if (!is_vote_reply(s->packet.label)) continue;
         const node_id voter = (node_id)s->packet.source;
         if (s->echo_step != 0 && s->echo_step < start) {
             cite_reply(s, "; it answers a request from before this election", v);
             if (step == deciding) clue_add(v, CLUE_STALE_VOTE);
-        } else if (first[voter] == NULL) {
+        } else if (first[voter] == nullptr) {
             first[voter] = s;
         } else {
             cite_reply(first[voter], "", v);
@@ -154,22 +154,22 @@ static bool cites_node(const struct violation *v, uint32_t id) {
 static void cite_request(const struct packet_history *h, struct violation *v) {
     const struct evidence_packet *reply =
         packet_of(h, &(struct evidence){.step = v->step, .node = v->blamed});
-    if (reply == NULL || !cites_node(v, reply->source)) return;
+    if (reply == nullptr || !cites_node(v, reply->source)) return;
     const struct evidence_packet *request =
         packet_of(h, &(struct evidence){.step = reply->sent_step, .node = reply->source});
-    if (request == NULL || request->source != v->blamed) return;
+    if (request == nullptr || request->source != v->blamed) return;
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
         if (packet_of(h, e) == request) return;
     struct evidence *e = violation_add_evidence(
         v, reply->sent_step, reply->source, "n%u sent the reply that n%u received in step %llu",
         reply->source, v->blamed, (unsigned long long)reply->delivered_step);
-    if (e != NULL) e->is_aside = true;
+    if (e != nullptr) e->is_aside = true;
 }
 
 void packet_history_cite(const struct packet_history *h, const struct cluster *c,
                          struct violation *v) {
     /* The evidence of a stall consists of packets, and quotes their labels itself. */
-    if (violation_waiting_for(v) != NULL) return;
+    if (violation_waiting_for(v) != nullptr) return;
     if (is_wrong_victory(h, v)) cite_suspect_votes(h, v);
     if (message_has(v->message, CITES_REQUEST)) cite_request(h, v);
     for (struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
@@ -177,10 +177,10 @@ void packet_history_cite(const struct packet_history *h, const struct cluster *c
         const struct evidence_packet *packet =
             is_reply ? find_request(h, &c->wire, wire_at(&c->wire, e->sent)) : packet_of(h, e);
         for (const struct evidence *earlier = v->evidence; earlier < e; earlier++)
-            if (packet != NULL && earlier->packet.delivered_step == packet->delivered_step)
-                packet = NULL;
-        if (packet == NULL) continue;
-        if (message_is_of_wire(v->message) && strstr(e->text, packet->label) != NULL) continue;
+            if (packet != nullptr && earlier->packet.delivered_step == packet->delivered_step)
+                packet = nullptr;
+        if (packet == nullptr) continue;
+        if (message_is_of_wire(v->message) && strstr(e->text, packet->label) != nullptr) continue;
         e->packet = *packet;
         if (e->step == v->step && packet->restarted == e->node) clue_add(v, CLUE_OLD_INCARNATION);
     }

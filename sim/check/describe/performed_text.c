@@ -25,7 +25,7 @@ static void describe_packet(const struct cluster *c, const void *bytes, uint16_t
                             size_t text_size) {
     char words[ACTION_TEXT_MAX] = "";
     struct text t = text_begin(text, text_size);
-    if (c->impl->describe != NULL) c->impl->describe(bytes, size, words, sizeof words - 1);
+    if (c->impl->describe != nullptr) c->impl->describe(bytes, size, words, sizeof words - 1);
     else snprintf(words, sizeof words, "packet of %u bytes", size);
     text_add_printable(&t, words);
 }
@@ -58,9 +58,9 @@ void performed_text_alone(const struct operation_names *names, const struct clus
                           const struct action *a, char *words, size_t size) {
     bool has_operation =
         a->type == ACTION_PROPOSE || a->type == ACTION_OPEN || a->type == ACTION_READ;
-    const char *name = has_operation ? operation_name(names, a->u.request.command) : NULL;
+    const char *name = has_operation ? operation_name(names, a->u.request.command) : nullptr;
     action_text_named(a, name, words, size);
-    if (name == NULL) add_machine_text(c, a, words, size);
+    if (name == nullptr) add_machine_text(c, a, words, size);
 }
 
 void performed_text_action(const struct operation_names *names, const struct cluster *c,
@@ -68,7 +68,7 @@ void performed_text_action(const struct operation_names *names, const struct clu
     char words[ACTION_TEXT_MAX];
     performed_text_alone(names, c, p->action, words, sizeof words);
     text_add(t, "%s", words);
-    if (p->packet == NULL) return;
+    if (p->packet == nullptr) return;
     performed_text_packet(c, p->packet, words, sizeof words);
     text_add(t, " %s", words);
 }
@@ -171,11 +171,11 @@ static bool read_candidacy(const char *words, struct candidacy *out) {
     out->is_prevote = strncmp(words, "pre-vote ", 9) == 0;
     const char *entry = strchr(words, '/'), *term = strstr(words, " term ");
     if (!out->is_prevote && strncmp(words, "vote ", 5) != 0) return false;
-    if (entry == NULL || term == NULL) return false;
-    out->last = strtoull(entry + 1, NULL, 10);
+    if (entry == nullptr || term == nullptr) return false;
+    out->last = strtoull(entry + 1, nullptr, 10);
     while (entry > words && isdigit((unsigned char)entry[-1])) entry--;
-    out->last_term = strtoull(entry, NULL, 10);
-    out->term = strtoull(term + 6, NULL, 10);
+    out->last_term = strtoull(entry, nullptr, 10);
+    out->term = strtoull(term + 6, nullptr, 10);
     return true;
 }
 
@@ -221,7 +221,7 @@ static void add_range(struct list *l, const char *word, uint64_t first, uint64_t
 
 static void add_performed_command(struct list *l, const char *word, uint64_t command) {
     const char *name = operation_name(l->names, command);
-    if (name != NULL) {
+    if (name != nullptr) {
         ADD(l, "%s %s", word, name);
         return;
     }
@@ -231,8 +231,8 @@ static void add_performed_command(struct list *l, const char *word, uint64_t com
 /* False: the crash has left the disk as the node saw it, and durable. */
 static bool add_crash_fact(const struct cluster *c, const struct fact *crash, struct text *out) {
     const struct files *files = c->disk_driver->files(c, crash->node);
-    const char *lost = files != NULL ? files_lost(files) : "";
-    uint32_t unsynced = files != NULL ? files_unsynced(files, UINT64_MAX) : 0;
+    const char *lost = files != nullptr ? files_lost(files) : "";
+    uint32_t unsynced = files != nullptr ? files_unsynced(files, UINT64_MAX) : 0;
     ull count = crash->u.write;
     text_add(out, "n%u loses %llu write%s", crash->node, count, count == 1 ? "" : "s");
     if (lost[0] != '\0')
@@ -345,7 +345,7 @@ void performed_text_caused(const struct operation_names *names, const struct clu
     if (is_sync && p->facts[0].type != FACT_DURABLE && p->facts[0].type != FACT_GONE)
         ADD(l, "the write fails");
     const struct action *a = p->action;
-    if (a->type == ACTION_CORRUPT && a->nth != 0 && c->disk_driver->files(c, a->node) != NULL) {
+    if (a->type == ACTION_CORRUPT && a->nth != 0 && c->disk_driver->files(c, a->node) != nullptr) {
         ADD(l, "hits ");
         files_describe(c->disk_driver->files(c, a->node),
                        c->disk_driver->sector(c, a->node, a->nth), out);
@@ -375,14 +375,14 @@ void performed_text_logs(const struct performed *p, struct text *out) {
 
 const char *performed_text_remark(const char *line) {
     static const char mark[] = "raftsim: ";
-    return strncmp(line, mark, strlen(mark)) == 0 ? line + strlen(mark) : NULL;
+    return strncmp(line, mark, strlen(mark)) == 0 ? line + strlen(mark) : nullptr;
 }
 
 const char *performed_text_delay(const char *line) {
     const char *stall =
         strncmp(line, "stall of ", strlen("stall of ")) == 0 ? line : strstr(line, " stall of ");
-    if (stall == NULL) stall = strstr(line, " stalls for ");
-    if (stall == NULL) stall = strstr(line, " is stalled");
-    if (stall == NULL) return NULL;
-    return strstr(stall, " in ") != NULL ? strstr(stall, " in ") : line;
+    if (stall == nullptr) stall = strstr(line, " stalls for ");
+    if (stall == nullptr) stall = strstr(line, " is stalled");
+    if (stall == nullptr) return nullptr;
+    return strstr(stall, " in ") != nullptr ? strstr(stall, " in ") : line;
 }

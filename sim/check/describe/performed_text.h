@@ -9,13 +9,13 @@
 
 /* The names that a scenario gave the operations of clients, such as "x=1", s1 or r1. */
 struct operation_names {
-    const char *(*name_of)(const void *context, uint64_t operation); /* NULL: there are no names. */
+    const char *(*name_of)(const void *context, uint64_t operation); /* nullptr: there are no names. */
     const void *context;
 };
 
-/* NULL: the operation has no name. */
+/* nullptr: the operation has no name. */
 static inline const char *operation_name(const struct operation_names *n, uint64_t operation) {
-    return n->name_of == NULL ? NULL : n->name_of(n->context, operation);
+    return n->name_of == nullptr ? nullptr : n->name_of(n->context, operation);
 }
 
 extern const char *const performed_role_names[]; /* By enum node_role. */
@@ -39,10 +39,10 @@ enum { PERFORMED_LOGS_MAX = 8192 };
 /* Adds the lines that a hosted node has logged in the action, and those of its panic, as
  * describe_lines() does. */
 void performed_text_logs(const struct performed *p, struct text *out);
-/* If the log line is a remark of raftsim or of a runtime, returns it without its mark; else NULL. */
+/* If the log line is a remark of raftsim or of a runtime, returns it without its mark; else nullptr. */
 const char *performed_text_remark(const char *line);
 /* If a runtime reports a delayed task in this log line, returns its end from " in PLACE" on, or else all
- * of it. Returns NULL for any other line. */
+ * of it. Returns nullptr for any other line. */
 const char *performed_text_delay(const char *line);
 /* Adds what a crash, a corruption or a failed write has lost. False: the fact is of another type, or
  * has left the disk as the node saw it, and durable. */

@@ -145,7 +145,7 @@ static void add_first_wait(struct text *t, const struct stall *s) {
     /* The node that a client asks is a detail of this moment. */
     const size_t line_size = strcspn(lines, "\n");
     const char *asks = memmem(lines, line_size, ", it asks n", strlen(", it asks n"));
-    text_add(t, "%.*s", (int)(asks != NULL ? (size_t)(asks - lines) : line_size), lines);
+    text_add(t, "%.*s", (int)(asks != nullptr ? (size_t)(asks - lines) : line_size), lines);
 }
 
 static void add_candidates(struct text *t, const struct stall *s) {
@@ -446,7 +446,7 @@ static void cite_errors(const struct stall *s, node_set nodes) {
                                 : o->note[0] != 0       ? o->note
                                                         : kv_result_names[o->result];
             result_counts_note(&counts, "",
-                               o->result == KV_OK || o->result == KV_MISMATCH ? NULL : error);
+                               o->result == KV_OK || o->result == KV_MISMATCH ? nullptr : error);
         }
         const struct result_count *all = &counts.items[0];
         if (all->failures <= all->successes) continue;
@@ -460,7 +460,7 @@ static void cite_errors(const struct stall *s, node_set nodes) {
 static void cite_notes(const struct stall *s, const char *lines, const char *mark) {
     for (; *lines != 0; lines = panic_text_next_line(lines)) {
         const char *note = panic_text_after(lines, mark);
-        if (note == NULL) continue;
+        if (note == nullptr) continue;
         const int length = (int)strcspn(note, "\n");
         bool is_new = true;
         for (uint32_t i = 0; i < s->out->evidence_count; i++)
@@ -576,7 +576,7 @@ void stall_report_write(const struct cluster *c, const struct stall_watch *w,
     out->evidence_count = 0;
     cite_outsiders(&s);
     cite_overflow(&s);
-    if (full != NULL) {
+    if (full != nullptr) {
         struct text t = cite_in_stall(out, 0, 0);
         text_add(&t, "the run ends before the limit of a stall: %s", full);
     }

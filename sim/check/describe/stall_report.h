@@ -22,7 +22,7 @@ struct stall_report {
 };
 
 /* `e` covers the steps since the last progress, apart from the first ones. `full` names the limit of
- * raftsim that has ended the run before that of the stall; NULL: none has. */
+ * raftsim that has ended the run before that of the stall; nullptr: none has. */
 void stall_report_write(const struct cluster *c, const struct stall_watch *w,
                         const struct exchange *e, enum stall_limit limit, const char *full,
                         struct stall_report *out);

@@ -11,7 +11,6 @@
 #define ENTRY_TREE_H
 
 #include <assert.h>
-#include <stdbool.h>
 
 #include "base/common/origin.h"
 #include "raftsim/node.h"

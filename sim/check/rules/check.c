@@ -51,18 +51,18 @@ void checks_stop_machines(struct checks *k) {
 }
 
 void checks_free(struct checks *k) {
-    if (k != NULL) replicas_free(k->replicas);
-    if (k != NULL) kv_checker_free(&k->store);
-    if (k != NULL) wire_checker_free(&k->wire);
+    if (k != nullptr) replicas_free(k->replicas);
+    if (k != nullptr) kv_checker_free(&k->store);
+    if (k != nullptr) wire_checker_free(&k->wire);
     free(k);
 }
 
 bool checks_add_machine(struct checks *k, const struct machine_impl *machine,
                         const struct machine_impl *model, bool is_own) {
     k->replicas = replicas_new(machine, model);
-    if (k->replicas != NULL) replicas_count_in(k->replicas, &k->found.cases);
+    if (k->replicas != nullptr) replicas_count_in(k->replicas, &k->found.cases);
     k->has_own_machine = is_own;
-    return k->replicas != NULL;
+    return k->replicas != nullptr;
 }
 
 size_t checks_size(void) { return sizeof(struct checks); }
@@ -76,7 +76,7 @@ void checks_reset(struct checks *k, check_set enabled, const struct cluster_conf
     k->cases = &k->found.cases;
     k->found.skips_stages =
         ignored_selects_paper(&config->ignored); /* Each stage assumes a design. */
-    k->cluster = NULL;
+    k->cluster = nullptr;
     k->has_history = true;
     k->compare_at = 0;
     k->node_count = (node_id)(config->nodes + config->spares);
@@ -133,7 +133,7 @@ static void withdraw_if_untimely(struct checks *k, const struct cluster *c) {
                        (check == CHECK_TRANSFER && goal_is_transferring(&c->goal));
     if (!is_liveness || k->found.postponing != 0) return;
     const char *problem = config_liveness_problem(&c->config);
-    if (problem == NULL) return;
+    if (problem == nullptr) return;
     k->found.violation = (struct violation){0};
     k->found.undecided = problem;
 }
@@ -154,15 +154,15 @@ void checks_observe(struct checks *k, const struct cluster *c, const struct step
     dispatch_record(k, c, record);
     if (k->found.pending.is_found) findings_settle(&k->found);
     const struct passed_warning *passed = k->found.passed;
-    if (passed != NULL && passed->violation.is_found && passed->violation.step == c->steps)
+    if (passed != nullptr && passed->violation.is_found && passed->violation.step == c->steps)
         findings_end_warning(&k->found, &c->circumstances);
-    if (k->found.undecided != NULL) dispatch_resume(k);
+    if (k->found.undecided != nullptr) dispatch_resume(k);
     if (k->found.violation.is_found) half_done_find(k, &k->found.violation);
     if (k->found.violation.is_found) last_step_describe(k, record, &k->found.violation);
     if (k->found.violation.is_found && !k->has_history) forget_steps(&k->found.violation);
     if (k->found.violation.is_found) withdraw_if_untimely(k, c);
     enum { COMPARE_STEPS = 1024 };
-    if (c->steps < k->compare_at || k->found.undecided != NULL) return;
+    if (c->steps < k->compare_at || k->found.undecided != nullptr) return;
     k->compare_at = c->steps + COMPARE_STEPS;
     checks_compare(k, c);
 }
@@ -186,7 +186,7 @@ void checks_conclude(struct checks *k, const struct cluster *c) {
     if (cluster_has_clients(c)) check_outcomes_conclude(k);
     check_goal_replies(k, c);
     checks_compare(k, c);
-    if (k->found.minor.is_found && k->found.undecided == NULL) findings_report_minor(&k->found);
+    if (k->found.minor.is_found && k->found.undecided == nullptr) findings_report_minor(&k->found);
     if (k->found.violation.is_found) withdraw_if_untimely(k, c);
 }
 
@@ -213,16 +213,16 @@ void checks_end_reproducer(struct checks *k) {
 void checks_stalled(struct checks *k, const struct cluster *c, const struct stall_report *stall) {
     attach(k, c);
     const char *limit = k->found.undecided;
-    k->found.undecided = NULL;
+    k->found.undecided = nullptr;
     if (k->found.skips_stages) { /* Clients must be served. */
         k->found.ignored.count = 0;
-        k->found.passed = NULL;
+        k->found.passed = nullptr;
     }
     count_case(k, CASE_LIVENESS_PHASE);
     check_goal_stalled(k, c, stall);
     findings_settle(&k->found);
     if (k->found.violation.is_found) withdraw_if_untimely(k, c);
-    if (!k->found.violation.is_found && limit != NULL) k->found.undecided = limit;
+    if (!k->found.violation.is_found && limit != nullptr) k->found.undecided = limit;
 }
 
 bool checks_skip_stages(const struct checks *k) { return k->found.skips_stages; }
@@ -240,11 +240,11 @@ enum check_reach checks_reach(struct checks *k) {
 }
 
 const struct violation *checks_violation(const struct checks *k) {
-    return k->found.violation.is_found ? &k->found.violation : NULL;
+    return k->found.violation.is_found ? &k->found.violation : nullptr;
 }
 
 const struct violation *checks_postponed(const struct checks *k) {
-    return k->found.postponed.is_found ? &k->found.postponed : NULL;
+    return k->found.postponed.is_found ? &k->found.postponed : nullptr;
 }
 
 check_set checks_postponed_set(const struct checks *k) { return k->found.postponed_checks; }

@@ -19,11 +19,11 @@ struct operation_names;
 struct replica_states;
 struct stall_report;
 
-/* NULL when there is no memory. Nothing is allocated after. */
+/* nullptr when there is no memory. Nothing is allocated after. */
 struct checks *checks_new(void);
 void checks_free(struct checks *k);
 /* Each node gets such a state machine, and a reference judges them. `is_own`: in every run; else
- * only in runs with a node-seed, from which the commands are drawn. `model` may be NULL. False: no
+ * only in runs with a node-seed, from which the commands are drawn. `model` may be nullptr. False: no
  * memory. */
 bool checks_add_machine(struct checks *k, const struct machine_impl *machine,
                         const struct machine_impl *model, bool is_own);
@@ -73,14 +73,14 @@ void checks_stalled(struct checks *k, const struct cluster *c, const struct stal
 enum check_reach checks_reach(struct checks *k);
 
 const struct violation *checks_violation(const struct checks *k);
-/* The first postponed violation, or NULL; and all checks that had one, as bit i for the check i. */
+/* The first postponed violation, or nullptr; and all checks that had one, as bit i for the check i. */
 const struct violation *checks_postponed(const struct checks *k);
 check_set checks_postponed_set(const struct checks *k);
-/* NULL, or why the checks can judge no further: the run ends undecided. */
+/* nullptr, or why the checks can judge no further: the run ends undecided. */
 const char *checks_undecided(const struct checks *k);
 /* True if that is a limit of raftsim, which a correct node can reach too. */
 bool checks_are_at_limit(const struct checks *k);
-/* Returns why the run has continued with the rules of level 0 alone; NULL: it has not. */
+/* Returns why the run has continued with the rules of level 0 alone; nullptr: it has not. */
 const char *checks_lost_track(const struct checks *k);
 /* True if the reason is a warning that the user ignores. */
 bool checks_lost_track_on_request(const struct checks *k);

@@ -21,7 +21,7 @@
 #include "rules.h"
 #include "tentative.h"
 
-static bool is_undecided(const struct checks *k) { return k->found.undecided != NULL; }
+static bool is_undecided(const struct checks *k) { return k->found.undecided != nullptr; }
 
 static bool has_leases(const struct checks *k) {
     return k->cluster->config.lease_us > 0 && sees(k, SEES_REPLICATION | SEES_CONTACT) &&
@@ -266,7 +266,7 @@ static const char *describe_full_log(const struct checks *k, const struct observ
 static void observe_breach(struct checks *k, const struct observation *o) {
     const struct contract_breach *b = &o->fact->u.breach;
     if (b->is_full && node_facts(o->cluster->impl)->has_unbounded_log) {
-        if (sees(k, SEES_STATUS | SEES_LOG) && o->step->effects != NULL)
+        if (sees(k, SEES_STATUS | SEES_LOG) && o->step->effects != nullptr)
             check_growth_to(k, o, b->value);
         findings_reach_limit(&k->found, describe_full_log(k, o));
         return;
@@ -328,7 +328,7 @@ bool dispatch_resume(struct checks *k) {
     findings_settle(f);
     if (f->undecided != f->lost_track || f->violation.is_found || !sees(k, SEES_CALLS))
         return false;
-    f->undecided = NULL;
+    f->undecided = nullptr;
     f->is_at_limit = false;
     f->skips_stages = true; /* They rest on the statuses, too. */
     f->observables = observables_without_status(k->cluster->impl);

@@ -46,7 +46,7 @@ struct answer {
 static struct answer ask_probe(struct checks *k, const struct cluster *c, node_id id) {
     static const struct node_view everything = {.term = UINT64_MAX, .snapshot.index = UINT64_MAX};
     if (!durable_is_probed(c))
-        return (struct answer){unseen_has_view(k, id) ? cluster_view(c, id) : &everything, NULL};
+        return (struct answer){unseen_has_view(k, id) ? cluster_view(c, id) : &everything, nullptr};
     const struct probe *p = probe_durable(c, id);
     count_case(k, CASE_PROBE);
     if (!p->has_failed) return (struct answer){&p->view, p->entries};
@@ -54,20 +54,20 @@ static struct answer ask_probe(struct checks *k, const struct cluster *c, node_i
     const char *limit =
         p->is_too_long ? "a durable log that is longer than the simulator can hold (1024 entries)"
                        : panic_limit_reason(p->kind);
-    if (limit != NULL) {
+    if (limit != nullptr) {
         findings_reach_limit(&k->found, limit);
-        return (struct answer){&everything, NULL};
+        return (struct answer){&everything, nullptr};
     }
     failure_report_probe(k, id, p);
     if (!findings_ignore_latest(&k->found, CHECK_PANIC))
         k->found.undecided = "a node that cannot start from its durable files";
-    return (struct answer){&everything, NULL};
+    return (struct answer){&everything, nullptr};
 }
 
 const struct node_view *durable_view(const struct cluster *c, node_id id) {
-    if (!durable_is_probed(c)) return NULL;
+    if (!durable_is_probed(c)) return nullptr;
     const struct probe *p = probe_durable(c, id);
-    return p->has_failed ? NULL : &p->view;
+    return p->has_failed ? nullptr : &p->view;
 }
 
 uint64_t durable_term(struct checks *k, const struct cluster *c, node_id id) {
@@ -119,7 +119,7 @@ bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, ui
     struct answer a = ask_probe(k, c, id);
     uint64_t base = a.view->snapshot.index;
     if (index <= base) return true;
-    assert(a.entries != NULL);
+    assert(a.entries != nullptr);
     return index <= a.view->last && a.entries[index - base - 1].term == term;
 }
 
@@ -128,7 +128,7 @@ bool durable_has_entry_of(const struct checks *k, node_id id, uint64_t term) {
     if (!sees(k, SEES_LOG)) return false;
     if (sees(k, SEES_DISK)) return n->term == term && shadow_key(&k->tree, &n->disk).term == term;
     const struct node_view *v = durable_view(k->cluster, id);
-    return v != NULL && v->term == term && v->last_term == term;
+    return v != nullptr && v->term == term && v->last_term == term;
 }
 
 node_set durable_copies(struct checks *k, node_set nodes, tree_id record) {

@@ -33,15 +33,15 @@ bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, ui
 bool durable_has_entry_of(const struct checks *k, node_id id, uint64_t term);
 /* Those of the nodes that have the entry, or are excusable. */
 node_set durable_copies(struct checks *k, node_set nodes, tree_id record);
-/* The view with which a node that reports would restart, until the next probe; NULL: unknown. */
+/* The view with which a node that reports would restart, until the next probe; nullptr: unknown. */
 const struct node_view *durable_view(const struct cluster *c, node_id id);
-/* The log by which the node would vote; NULL: it does not vote, or its log is unknown. The disk of a
+/* The log by which the node would vote; nullptr: it does not vote, or its log is unknown. The disk of a
  * node that reports is unknown, but it votes by the log of a current view. */
 static inline const struct log_shadow *durable_log_of_voter(const struct checks *k, node_id id) {
     const struct node_shadow *n = &k->nodes[id];
-    if (n->is_recovering || wipe_may_abstain_unseen(k->cluster, id)) return NULL;
+    if (n->is_recovering || wipe_may_abstain_unseen(k->cluster, id)) return nullptr;
     if (sees(k, SEES_DISK)) return &n->disk;
-    return unseen_has_view(k, id) ? &n->memory : NULL;
+    return unseen_has_view(k, id) ? &n->memory : nullptr;
 }
 /* The durable term, for a message. */
 uint64_t durable_term(struct checks *k, const struct cluster *c, node_id id);

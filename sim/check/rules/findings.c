@@ -16,44 +16,44 @@ static bool is_graver(enum message_id message, enum message_id other) {
     return a->check < b->check;
 }
 
-/* Returns where a violation belongs, or NULL if it is not recorded. */
+/* Returns where a violation belongs, or nullptr if it is not recorded. */
 static struct violation *claim_result(struct findings *f, enum message_id message) {
     const enum check_id check = message_table[message].check;
     struct violation *slot = &f->violation;
     if (f->postponing >> check & 1) {
         f->postponed_checks |= check_bit(check);
         slot = &f->postponed;
-        if (slot->is_found && slot->step < f->step) return NULL;
+        if (slot->is_found && slot->step < f->step) return nullptr;
     }
-    return slot->is_found && !is_graver(message, slot->message) ? NULL : slot;
+    return slot->is_found && !is_graver(message, slot->message) ? nullptr : slot;
 }
 
 static struct violation *claim_slot(struct findings *f, enum message_id message) {
     enum check_id check = message_table[message].check;
     /* Otherwise the summary of the campaign would say that this message is off. */
     assert((message_table[message].needs & ~f->observables) == 0);
-    if (!(f->enabled >> check & 1)) return NULL;
-    if (message_has(message, IS_MINOR)) return f->minor.is_found ? NULL : &f->minor;
+    if (!(f->enabled >> check & 1)) return nullptr;
+    if (message_has(message, IS_MINOR)) return f->minor.is_found ? nullptr : &f->minor;
     return claim_result(f, message);
 }
 
 void findings_report_minor(struct findings *f) {
     assert(f->minor.is_found);
-    struct violation *slot = f->violation.is_found ? NULL : claim_result(f, f->minor.message);
-    if (slot != NULL) *slot = f->minor;
+    struct violation *slot = f->violation.is_found ? nullptr : claim_result(f, f->minor.message);
+    if (slot != nullptr) *slot = f->minor;
 }
 
 /* ---- runs that continue past an early warning ---- */
 
 bool findings_have_passed(const struct findings *f) {
-    return f->passed != NULL && f->passed->violation.is_found;
+    return f->passed != nullptr && f->passed->violation.is_found;
 }
 
 /* A warning is passed only if it would have ended the run, and not an earlier violation of its step. */
 static bool passes(const struct findings *f, enum message_id message) {
     if (findings_have_passed(f)) return message_table[message].basis == BASIS_USUAL;
     if (f->violation.is_found && !is_graver(message, f->violation.message)) return false;
-    return f->passed != NULL && message_needs_harm(message) &&
+    return f->passed != nullptr && message_needs_harm(message) &&
            (f->enabled & check_bit(message_table[message].check));
 }
 
@@ -93,7 +93,7 @@ static void pass_over(struct findings *f, enum message_id message) {
     const bool is_of_design = ignored_is_outside_paper(&f->ignored, message) ||
                               (findings_have_passed(f) && m->basis == BASIS_USUAL);
     if (is_of_design && !is_basis) return;
-    if (f->lost_track == NULL) f->is_lost_on_request = true;
+    if (f->lost_track == nullptr) f->is_lost_on_request = true;
     findings_lose_track(f,
                         "an ignored warning, which a node of node.h can pass only with --level 3");
 }
@@ -101,12 +101,12 @@ static void pass_over(struct findings *f, enum message_id message) {
 void findings_settle(struct findings *f) {
     if (!f->pending.is_found) return;
     const bool is_ignored = findings_ignore(f, f->pending.message, f->pending.variant);
-    struct violation *slot = is_ignored ? NULL : claim_slot(f, f->pending.message);
+    struct violation *slot = is_ignored ? nullptr : claim_slot(f, f->pending.message);
     if (is_ignored && !ignored_has(&f->ignored, &f->pending)) keep_warning(f, &f->pending);
     if (is_ignored) pass_over(f, f->pending.message);
-    if (slot != NULL) *slot = f->pending;
+    if (slot != nullptr) *slot = f->pending;
     f->pending.is_found = false;
-    f->latest = NULL;
+    f->latest = nullptr;
 }
 
 static struct violation *begin_report(struct findings *f, enum message_id message) {
@@ -114,7 +114,7 @@ static struct violation *begin_report(struct findings *f, enum message_id messag
     assert(case_count_of(&f->cases, message) > 0);
 #endif
     findings_settle(f);
-    bool may_be_ignored = (f->ignored.count > 0 || f->passed != NULL) && ignored_allows(message);
+    bool may_be_ignored = (f->ignored.count > 0 || f->passed != nullptr) && ignored_allows(message);
     f->latest = may_be_ignored ? &f->pending : claim_slot(f, message);
     return f->latest;
 }
@@ -122,14 +122,14 @@ static struct violation *begin_report(struct findings *f, enum message_id messag
 /* A library may survive a refused call, so that is evidence, and no part of the message. */
 static void add_surroundings(struct violation *v) {
     const char *advice = limit_advice(limit_noted());
-    if (advice != NULL) violation_add_evidence(v, 0, 0, "%s", advice);
+    if (advice != nullptr) violation_add_evidence(v, 0, 0, "%s", advice);
     else limit_append(v->text, sizeof v->text, limit_noted());
     real_inputs_cite(v);
 }
 
 void findings_add(struct findings *f, const struct violation *violation) {
     struct violation *slot = begin_report(f, violation->message);
-    if (slot == NULL) return;
+    if (slot == nullptr) return;
     *slot = *violation;
     slot->step = f->step;
     add_surroundings(slot);
@@ -138,13 +138,13 @@ void findings_add(struct findings *f, const struct violation *violation) {
 void findings_report(struct findings *f, enum message_id message) {
     struct violation *slot = begin_report(f, message);
     f->arguments.index_origin = f->index_origin;
-    if (slot == NULL) return;
+    if (slot == nullptr) return;
     *slot = violation_make(message, f->step, &f->arguments);
     add_surroundings(slot);
 }
 
 void check_variant(struct findings *f, enum variant_id variant) {
-    if (f->latest == NULL) return;
+    if (f->latest == nullptr) return;
     assert(variant == VARIANT_NONE || variant_is_of(variant, f->latest->message));
     f->latest->variant = variant;
 }

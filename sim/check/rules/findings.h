@@ -30,14 +30,14 @@ struct findings {
     /* Bit i: a violation of check i does not end the run, because another check is awaited. */
     check_set postponing;
     check_set postponed_checks; /* The postponing checks that have failed. */
-    const char *undecided;      /* NULL, or a literal that says why checking cannot continue. */
+    const char *undecided;      /* nullptr, or a literal that says why checking cannot continue. */
     bool is_at_limit;           /* That reason is a limit of raftsim, and no fault of a node. */
-    const char *lost_track;     /* NULL, or a literal that says why only the outcomes are judged. */
+    const char *lost_track;     /* nullptr, or a literal that says why only the outcomes are judged. */
     bool is_lost_on_request;    /* That reason is a warning that the user ignores. */
     bool skips_stages;          /* The liveness phase has only its final requests left. */
     bool has_ignored_harm;      /* An ignored violation was an outcome. */
     struct ignored ignored;
-    /* Unless it is NULL, an early warning goes here, and from then on only the rules that assume no design apply. */
+    /* Unless it is nullptr, an early warning goes here, and from then on only the rules that assume no design apply. */
     struct passed_warning *passed;
     struct case_counts cases;
     struct violation violation;
@@ -46,7 +46,7 @@ struct findings {
     /* Whether a violation is ignored depends on its variant, which follows check_fail(). Until then it
      * waits here, so that it cannot displace another one of the same step. */
     struct violation pending;
-    struct violation *latest; /* What the last check_fail() has recorded; NULL: nothing. */
+    struct violation *latest; /* What the last check_fail() has recorded; nullptr: nothing. */
     /* The arguments of check_fail(). On the stack they would enlarge the frames of the checks, and
      * the compiler would no longer inline them. */
     struct violation_fields arguments;
@@ -89,7 +89,7 @@ static inline void findings_reach_limit(struct findings *f, const char *reason) 
 
 /* Stops the rules that rest on statuses. dispatch_resume() then lets the run continue without them. */
 static inline void findings_lose_track(struct findings *f, const char *reason) {
-    if (f->undecided != NULL) return;
+    if (f->undecided != nullptr) return;
     findings_reach_limit(f, reason);
     f->lost_track = reason;
 }
@@ -103,14 +103,14 @@ __attribute__((cold)) void check_variant(struct findings *f, enum variant_id var
 
 /* Notes a clue (clue.h) in the same violation, if the condition holds. */
 static inline void check_clue(struct findings *f, unsigned clue, bool holds) {
-    if (f->latest != NULL && holds) f->latest->clues |= (uint64_t)1 << clue;
+    if (f->latest != nullptr && holds) f->latest->clues |= (uint64_t)1 << clue;
 }
 
 /* Adds evidence to the violation of the preceding check_fail(), if that was recorded:
  * check_cite(&k->found, step, voter, "n%u voted for n%u", voter, candidate) */
 #define check_cite(f, ...)                                                                         \
-    ((f)->latest != NULL && (f)->latest->evidence_count < EVIDENCE_OF_RULE_MAX                     \
+    ((f)->latest != nullptr && (f)->latest->evidence_count < EVIDENCE_OF_RULE_MAX                     \
          ? violation_add_evidence((f)->latest, __VA_ARGS__)                                        \
-         : NULL)
+         : nullptr)
 
 #endif

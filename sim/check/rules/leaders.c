@@ -25,7 +25,7 @@ void leaders_add(struct checks *k, const struct observation *o) {
     struct leader_record *slot = &k->leaders[term % CHECK_TERMS_MAX];
     const struct log_shadow *log = &k->nodes[o->node].memory;
     k->nodes[o->node].commit_count = 0;
-    if (leader_of(k, term) != NULL) return;
+    if (leader_of(k, term) != nullptr) return;
     if (slot->leader != 0 && slot->term >= leaders_oldest_term(k)) {
         findings_reach_limit(&k->found, "the table of leaders is full");
         return;
@@ -53,7 +53,7 @@ void leaders_add_named(struct checks *k, const struct named_leader *named) {
 const struct leader_record *leaders_last_victory(const struct checks *k, node_id id) {
     for (uint64_t age = 0; age < k->term_max && age < CHECK_TERMS_MAX; age++) {
         const struct leader_record *r = leader_of(k, k->term_max - age);
-        if (r != NULL && r->leader == id) return r;
+        if (r != nullptr && r->leader == id) return r;
     }
-    return NULL;
+    return nullptr;
 }

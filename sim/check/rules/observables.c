@@ -64,7 +64,7 @@ static observable_set of_variations(const struct node_impl *impl) {
 
 static observable_set of_decoder(const struct node_impl *impl) {
     const struct wire_decoder *decoder = node_facts(impl)->decoder;
-    if (decoder == NULL) return 0;
+    if (decoder == nullptr) return 0;
     return SEES_MESSAGES | (decoder->has_all_voters ? SEES_VOTERS : 0) |
            (node_requires(impl, HOST_NO_POWER_LOSS | HOST_NO_CRASHES) ? 0 : SEES_SYNCS);
 }
@@ -123,7 +123,7 @@ enum level message_level(enum message_id message) {
 const char *message_declarations(enum message_id message) {
     for (size_t i = 0; i < sizeof declarations / sizeof declarations[0]; i++)
         if (declarations[i].facts & message_table[message].needs) return declarations[i].name;
-    return NULL;
+    return nullptr;
 }
 
 static enum message_id lowest_message(enum check_id check) {
@@ -148,7 +148,7 @@ bool check_judges_messages(enum check_id check, const struct node_impl *impl) {
 /* ---- rules that are off ---- */
 
 struct rules_off rules_off_for(const struct node_impl *impl, enum level level) {
-    struct rules_off off = {.level = level, .has_messages = node_facts(impl)->decoder != NULL};
+    struct rules_off off = {.level = level, .has_messages = node_facts(impl)->decoder != nullptr};
     observable_set missing = ~observables_of(impl, level);
     for (int m = 0; m < MESSAGE_COUNT; m++) off.is_off[m] = (message_table[m].needs & missing) != 0;
     return off;
@@ -163,7 +163,7 @@ check_set rules_off_checks(const struct rules_off *off) {
 
 const char *rules_off_message_needs(const struct rules_off *off, enum message_id message) {
     if (message_level(message) > off->level) return levels[message_level(message)].name;
-    if (message_declarations(message) != NULL) return message_declarations(message);
+    if (message_declarations(message) != nullptr) return message_declarations(message);
     return "another version of raftsim"; /* The list was read from the result of a shard. */
 }
 

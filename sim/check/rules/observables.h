@@ -16,7 +16,7 @@ enum level message_level(enum message_id message);
 enum level check_level(enum check_id check);
 /* True if some rule of the check judges the decoded messages of that node. */
 bool check_judges_messages(enum check_id check, const struct node_impl *impl);
-/* What a node must declare, or must not, to get the message; NULL: nothing. */
+/* What a node must declare, or must not, to get the message; nullptr: nothing. */
 const char *message_declarations(enum message_id message);
 
 /* The messages that no run of a node can report. */

@@ -12,8 +12,8 @@
 
 struct observation {
     const struct cluster *cluster;
-    const struct step_record *step; /* The step record; NULL in a comparison of all logs. */
-    const struct fact *fact;        /* NULL in a comparison of all logs. */
+    const struct step_record *step; /* The step record; nullptr in a comparison of all logs. */
+    const struct fact *fact;        /* nullptr in a comparison of all logs. */
     const struct node_view *after;  /* The node as it is now. */
     node_id node;                   /* 0: the fact is about no node. */
 

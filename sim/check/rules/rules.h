@@ -63,7 +63,7 @@ static inline bool check_retention_is_due(const struct checks *k, const struct o
 /* True if check_prevote_step() would do nothing, as in most steps. */
 static inline bool check_prevote_is_routine(const struct checks *k, const struct observation *o) {
     const struct promise *received = o->step->received;
-    if (received != NULL && received->type == PROMISE_PREVOTE) return false;
+    if (received != nullptr && received->type == PROMISE_PREVOTE) return false;
     if (!o->is_same_election || !unseen_has_view(k, o->node)) return false;
     if (o->after->role == NODE_LEADER) return o->after->transfer == 0;
     return o->is_quiet || (o->after->role == NODE_FOLLOWER && sees(k, SEES_EVERY_PREVOTE));

@@ -254,7 +254,7 @@ struct checks {
     struct case_counts
         *cases; /* Those of `found`, so that a rule which only reads the checks can count. */
     const struct cluster *cluster; /* The one that is being observed. */
-    struct replicas *replicas;     /* The state machines; NULL: the nodes have none. */
+    struct replicas *replicas;     /* The state machines; nullptr: the nodes have none. */
     bool has_own_machine;          /* The machine was asked for, and is in every run. */
     bool has_machine;              /* It is in this run. */
     bool has_history;    /* No checkpoint was loaded, so the steps of the run are known. */

@@ -73,7 +73,7 @@ static void begin_move(struct cluster *c) {
 
 static void note_effect(struct cluster *c, struct move *m) {
     const struct move_row *row = &move_table[m->kind];
-    if (m->has_effect || row->has_effect == NULL || !row->has_effect(c, m)) return;
+    if (m->has_effect || row->has_effect == nullptr || !row->has_effect(c, m)) return;
     m->has_effect = true;
     if (m->is_disturbed) return;
     cluster_cover(c, row->point);
@@ -82,7 +82,7 @@ static void note_effect(struct cluster *c, struct move *m) {
 
 static void end_move(struct cluster *c, const struct move *m) {
     const struct move_row *row = &move_table[m->kind];
-    if (row->has_effect != NULL && !m->has_effect && !m->is_disturbed) cluster_cover(c, row->point);
+    if (row->has_effect != nullptr && !m->has_effect && !m->is_disturbed) cluster_cover(c, row->point);
     if (m->repeated.source != 0) held_packets_release(c, WITHHELD_REPEATED);
     if (m->releases) {
         held_packets_release(c, WITHHELD_OUTLIVING);
@@ -201,7 +201,7 @@ static void request(struct cluster *c, struct move *m) {
 }
 
 static bool may_retry(const struct cluster *c, const struct move *m) {
-    return move_table[m->kind].retry != NULL && !m->has_effect && !m->is_disturbed &&
+    return move_table[m->kind].retry != nullptr && !m->has_effect && !m->is_disturbed &&
            m->retries < RETRIES_MAX && node_set_has(group_running(c), m->actor);
 }
 

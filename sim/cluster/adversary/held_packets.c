@@ -9,7 +9,7 @@ enum { LATE_MAX = 24 };
 
 struct packet *held_packets_at(struct cluster *c, uint32_t position) {
     const struct event event = queue_at(&c->queue, position);
-    return event_type(event) == EVENT_PACKET ? network_packet(&c->network, event.item) : NULL;
+    return event_type(event) == EVENT_PACKET ? network_packet(&c->network, event.item) : nullptr;
 }
 
 static node_set ends_of(const struct packet *p) {
@@ -25,7 +25,7 @@ bool held_packets_hold_late(struct cluster *c, struct packet *p, enum node_role 
     uint32_t count = 0;
     for (uint32_t i = 0; i < c->queue.count; i++) {
         const struct packet *other = held_packets_at(c, i);
-        count += other != NULL && other->withheld == WITHHELD_LATE;
+        count += other != nullptr && other->withheld == WITHHELD_LATE;
     }
     if (count >= LATE_MAX) return false;
     p->withheld = WITHHELD_LATE;
@@ -66,14 +66,14 @@ static void lose(struct cluster *c, uint32_t position) {
 void held_packets_lose_others(struct cluster *c, node_id id) {
     for (uint32_t i = c->queue.count; i-- > 0;) {
         const struct packet *p = held_packets_at(c, i);
-        if (p != NULL && p->withheld == WITHHELD_NO && node_set_has(ends_of(p), id)) lose(c, i);
+        if (p != nullptr && p->withheld == WITHHELD_NO && node_set_has(ends_of(p), id)) lose(c, i);
     }
 }
 
 void held_packets_release(struct cluster *c, enum withheld reason) {
     for (uint32_t i = 0; i < c->queue.count; i++) {
         struct packet *p = held_packets_at(c, i);
-        if (p != NULL && p->withheld == reason) held_packets_release_one(p);
+        if (p != nullptr && p->withheld == reason) held_packets_release_one(p);
     }
 }
 
@@ -92,7 +92,7 @@ static void sort_leftovers(struct cluster *c, node_set group) {
     const bool loses_all = adversary_chooses(c, CHOICE_LOSE_LEFTOVERS, 0);
     for (uint32_t i = c->queue.count; i-- > 0;) {
         struct packet *p = held_packets_at(c, i);
-        if (p == NULL || p->withheld != WITHHELD_NO || hold_late(c, p, CHOICE_HOLD_LEFTOVER))
+        if (p == nullptr || p->withheld != WITHHELD_NO || hold_late(c, p, CHOICE_HOLD_LEFTOVER))
             continue;
         if (loses_all || (ends_of(p) & ~group) != 0) lose(c, i);
     }
@@ -103,7 +103,7 @@ static node_set release_late(struct cluster *c, node_id target) {
     node_set sources = 0;
     for (uint32_t i = 0; i < c->queue.count; i++) {
         struct packet *p = held_packets_at(c, i);
-        if (p == NULL || p->withheld != WITHHELD_LATE || p->target != target) continue;
+        if (p == nullptr || p->withheld != WITHHELD_LATE || p->target != target) continue;
         const bool has_same_role = p->target_role == cluster_view(c, target)->role;
         if (!adversary_chooses(c, has_same_role ? CHOICE_RELEASE : CHOICE_RELEASE_ODD, target))
             continue;

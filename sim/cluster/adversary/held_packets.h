@@ -10,7 +10,7 @@
 
 #include "cluster/world/cluster.h"
 
-/* Returns NULL if the event at that position of the queue is not a packet. */
+/* Returns nullptr if the event at that position of the queue is not a packet. */
 struct packet *held_packets_at(struct cluster *c, uint32_t position);
 /* Holds a packet for a target that has this role now. False: too many are held. */
 bool held_packets_hold_late(struct cluster *c, struct packet *p, enum node_role role);

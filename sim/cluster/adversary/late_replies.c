@@ -12,7 +12,7 @@
 static void release_link(struct cluster *c, node_id source, node_id target, enum node_role role) {
     for (uint32_t i = 0; i < c->queue.count; i++) {
         struct packet *p = held_packets_at(c, i);
-        if (p == NULL || p->withheld != WITHHELD_LATE) continue;
+        if (p == nullptr || p->withheld != WITHHELD_LATE) continue;
         if (p->source != source || p->target != target) continue;
         if (p->target_role != role) p->target_role = NODE_FOLLOWER;
         held_packets_release_one(p);
@@ -22,9 +22,9 @@ static void release_link(struct cluster *c, node_id source, node_id target, enum
 const struct packet *late_replies_blocking(struct cluster *c) {
     for (uint32_t i = 0; i < c->queue.count; i++) {
         const struct packet *p = held_packets_at(c, i);
-        if (p != NULL && p->withheld == WITHHELD_LATE && transport_is_ordered(c, p)) return p;
+        if (p != nullptr && p->withheld == WITHHELD_LATE && transport_is_ordered(c, p)) return p;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A deposed leader gets replies only while it is cut off together with some followers. */
@@ -53,8 +53,8 @@ static bool hold_behind(struct cluster *c, struct packet *p) {
 
 bool late_replies_hold(struct cluster *c, struct packet *p) {
     if (p->withheld != WITHHELD_NO) return true;
-    const struct packet *blocking = transport_is_ordered(c, p) ? late_replies_blocking(c) : NULL;
-    if (blocking != NULL)
+    const struct packet *blocking = transport_is_ordered(c, p) ? late_replies_blocking(c) : nullptr;
+    if (blocking != nullptr)
         return blocking->source == p->source && blocking->target == p->target && hold_behind(c, p);
     if (!is_reply(c, p)) return false;
     const enum node_role role = presumed_role(c, p->target)->role;
@@ -72,7 +72,7 @@ bool late_replies_hold(struct cluster *c, struct packet *p) {
 void late_replies_give_up(struct cluster *c) {
     enum { ELECTIONS_MAX = 3 };
     const struct packet *p = late_replies_blocking(c);
-    if (p != NULL && c->clock_us - c->adversary.late.blocked_us >
+    if (p != nullptr && c->clock_us - c->adversary.late.blocked_us >
                          (uint64_t)ELECTIONS_MAX * c->config.election_us_max)
         release_link(c, p->source, p->target, NODE_FOLLOWER);
 }
@@ -85,7 +85,7 @@ void late_replies_release(struct cluster *c, node_id id) {
     node_set sources = 0;
     for (uint32_t i = 0; i < c->queue.count; i++) {
         const struct packet *p = held_packets_at(c, i);
-        if (p != NULL && p->withheld == WITHHELD_LATE && p->target == id && p->target_role == role)
+        if (p != nullptr && p->withheld == WITHHELD_LATE && p->target == id && p->target_role == role)
             sources |= node_bit(p->source);
     }
     const bool is_comeback = c->adversary.round.comeback != COMEBACK_NONE;

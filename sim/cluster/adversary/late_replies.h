@@ -13,7 +13,7 @@
 
 /* True if the packet, which is due, must not arrive now. This chooses whether a reply is held. */
 bool late_replies_hold(struct cluster *c, struct packet *p);
-/* The oldest held packet of the blocked link; NULL: no link is blocked. */
+/* The oldest held packet of the blocked link; nullptr: no link is blocked. */
 const struct packet *late_replies_blocking(struct cluster *c);
 /* Opens the blocked link if its target has taken too long to regain its role. */
 void late_replies_give_up(struct cluster *c);

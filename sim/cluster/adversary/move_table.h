@@ -13,9 +13,9 @@ struct move_row {
     void (*plan)(struct cluster *c, struct move *m);
     /* Gives the running actor one of those requests. */
     void (*request)(struct cluster *c, struct move *m);
-    /* NULL: the move intends no certain effect. */
+    /* nullptr: the move intends no certain effect. */
     bool (*has_effect)(const struct cluster *c, const struct move *m);
-    /* Renews the stimulus, because the group has become quiet without that effect; may be NULL. */
+    /* Renews the stimulus, because the group has become quiet without that effect; may be nullptr. */
     void (*retry)(struct cluster *c, struct move *m);
     /* It counts the moves that no fault has disturbed, and the next point those with their effect. */
     enum coverage_point point;

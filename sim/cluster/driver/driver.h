@@ -52,9 +52,9 @@ struct driver {
     bool (*has_received_snapshot)(const struct cluster *, node_id);
     /* The clocks that the node saw in the event that its last step belongs to. */
     struct simulated_libc (*event_clocks)(const struct cluster *, node_id);
-    /* Lines that say where the tasks of a live node wait; NULL: it does not say. */
+    /* Lines that say where the tasks of a live node wait; nullptr: it does not say. */
     const char *(*stacks)(const struct cluster *, node_id);
-    /* Sets what a live node uses beside its files. NULL: its memory has a fixed size. */
+    /* Sets what a live node uses beside its files. nullptr: its memory has a fixed size. */
     void (*measure)(const struct cluster *, node_id, struct usage *);
 };
 
@@ -77,9 +77,9 @@ struct disk_driver {
     uint64_t (*durable_version)(const struct cluster *, node_id);
     /* See probe_is_synced(). */
     bool (*is_synced)(const struct cluster *, node_id, uint64_t index);
-    /* The node's files; NULL: it has none. */
+    /* The node's files; nullptr: it has none. */
     struct files *(*files)(const struct cluster *, node_id);
-    /* The nth of their sectors, as statements number them from 1. NULL without files. */
+    /* The nth of their sectors, as statements number them from 1. nullptr without files. */
     struct files_place (*sector)(const struct cluster *, node_id, uint32_t nth);
 
     /* Chooses what the next crash of a live node tears, if that is chosen before the crash. */
@@ -105,7 +105,7 @@ extern const struct driver hosted_driver, stepped_driver;
 
 /* Only cluster_new() calls this. */
 static inline const struct driver *driver_of(const struct node_impl *impl) {
-    return impl->host != NULL ? &hosted_driver : &stepped_driver;
+    return impl->host != nullptr ? &hosted_driver : &stepped_driver;
 }
 
 #endif

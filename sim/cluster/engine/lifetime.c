@@ -19,7 +19,7 @@ static size_t stride_of(size_t size) {
 
 struct cluster *cluster_new(const struct node_impl *impl) {
     struct cluster *c = calloc(1, sizeof *c);
-    if (c == NULL) return NULL;
+    if (c == nullptr) return nullptr;
     assert(impl->log_max >= NODE_LOG_MIN && impl->log_max <= NODE_LOG_MAX);
     c->impl = impl;
     c->driver = driver_of(impl);
@@ -30,18 +30,18 @@ struct cluster *cluster_new(const struct node_impl *impl) {
     c->memory = aligned_alloc(64, c->stride * (NODE_MAX + 1));
     c->probes = probes_new();
     c->kv = calloc(1, sizeof *c->kv);
-    if (c->memory != NULL && c->kv != NULL && c->driver->open(c) && c->probes != NULL) {
+    if (c->memory != nullptr && c->kv != nullptr && c->driver->open(c) && c->probes != nullptr) {
         c->disk_driver = c->driver->reset(c);
         return c;
     }
     cluster_free(c);
-    return NULL;
+    return nullptr;
 }
 
 void cluster_free(struct cluster *c) {
-    if (c == NULL) return;
+    if (c == nullptr) return;
     cluster_stop(c);
-    if (c->memory != NULL) c->driver->close(c);
+    if (c->memory != nullptr) c->driver->close(c);
     network_clear(&c->network);
     kv_history_free(&c->kv_history);
     free(c->kv);

@@ -4,7 +4,7 @@
 
 #include "cluster/world/cluster.h"
 
-/* A cluster of nodes of that implementation; NULL: no memory. Later, only hosted nodes allocate. */
+/* A cluster of nodes of that implementation; nullptr: no memory. Later, only hosted nodes allocate. */
 struct cluster *cluster_new(const struct node_impl *impl);
 void cluster_free(struct cluster *c);
 

@@ -374,18 +374,18 @@ enum kind {
     KIND_COUNT
 };
 
-/* Returns NULL if the episode does not suit the node. */
+/* Returns nullptr if the episode does not suit the node. */
 static const struct episode_step *steps_of(const struct cluster *c, enum kind kind) {
     bool has_changes = operator_exists(c) && node_has(c->impl, HOST_MEMBERSHIP);
     bool may_crash = node_may_crash(c->impl);
     switch (kind) {
-    case READ: return node_serves_reads(c->impl) ? deposed_read : NULL;
+    case READ: return node_serves_reads(c->impl) ? deposed_read : nullptr;
     case TRUNCATED_TAIL: return lost_tail;
-    case REPLACED_TAIL: return node_has_snapshots(c->impl) ? lost_tail : NULL;
-    case LEARNERS: return has_changes ? only_learners : NULL;
-    case FAILED_WRITE: return c->config.file_errors != 0 && may_crash ? failed_write : NULL;
+    case REPLACED_TAIL: return node_has_snapshots(c->impl) ? lost_tail : nullptr;
+    case LEARNERS: return has_changes ? only_learners : nullptr;
+    case FAILED_WRITE: return c->config.file_errors != 0 && may_crash ? failed_write : nullptr;
     case EMPTY_VOTER: return empty_voter;
-    default: return NULL;
+    default: return nullptr;
     }
 }
 
@@ -395,7 +395,7 @@ bool episode_begin(struct cluster *c) {
     enum kind kind =
         (enum kind)choice_take(c->choices, CHOICE_EPISODE, 0, has_wipes ? KIND_COUNT : EMPTY_VOTER);
     const struct episode_step *first = steps_of(c, kind);
-    if (first == NULL) return false;
+    if (first == nullptr) return false;
     node_id follower =
         (node_id)(1 + choice_take(c->choices, CHOICE_EPISODE_NODE, 0, cluster_count(c)));
     c->episode = (struct episode){.step = first,

@@ -214,11 +214,11 @@ static bool is_unsettled(const struct cluster *c) { return !liveness_has_converg
  * in every quiet time would never be overdue. */
 static const struct transition {
     enum goal_stage from, to;
-    bool (*applies)(const struct cluster *c); /* NULL: always. */
+    bool (*applies)(const struct cluster *c); /* nullptr: always. */
     enum { NEW_DEADLINE, SAME_DEADLINE } deadline;
 } transitions[] = {
     /* clang-format off */
-    {GOAL_LOAD,       GOAL_SETTLE,     NULL,                 NEW_DEADLINE},
+    {GOAL_LOAD,       GOAL_SETTLE,     nullptr,                 NEW_DEADLINE},
     {GOAL_SETTLE,     GOAL_QUIET,      stage_has_more,       SAME_DEADLINE},
     {GOAL_QUIET,      GOAL_SETTLE,     is_unsettled,         SAME_DEADLINE},
     {GOAL_QUIET,      GOAL_STAY,       has_stay,             NEW_DEADLINE},
@@ -229,13 +229,13 @@ static const struct transition {
     {GOAL_STAY,       GOAL_SETTLE,     stay_has_disturbance, NEW_DEADLINE},
     {GOAL_STAY,       GOAL_MATCH,      transfer_is_possible, NEW_DEADLINE},
     {GOAL_STAY,       GOAL_SETTLE,     stage_has_more,       NEW_DEADLINE},
-    {GOAL_MATCH,      GOAL_TRANSFER,   NULL,                 NEW_DEADLINE},
-    {GOAL_TRANSFER,   GOAL_NEW_LEADER, NULL,                 NEW_DEADLINE},
+    {GOAL_MATCH,      GOAL_TRANSFER,   nullptr,                 NEW_DEADLINE},
+    {GOAL_TRANSFER,   GOAL_NEW_LEADER, nullptr,                 NEW_DEADLINE},
     {GOAL_NEW_LEADER, GOAL_QUIET,      stage_has_more,       SAME_DEADLINE},
     {GOAL_REMOVAL,    GOAL_QUIET,      stage_has_more,       SAME_DEADLINE},
-    {GOAL_RETURN,     GOAL_SETTLE,     NULL,                 NEW_DEADLINE},
+    {GOAL_RETURN,     GOAL_SETTLE,     nullptr,                 NEW_DEADLINE},
     {GOAL_ROUND,      GOAL_NEW_LEADER, round_has_equal_logs, NEW_DEADLINE},
-    {GOAL_ROUND,      GOAL_SETTLE,     NULL,                 NEW_DEADLINE},
+    {GOAL_ROUND,      GOAL_SETTLE,     nullptr,                 NEW_DEADLINE},
     {GOAL_REPLIES,    GOAL_REACHED,    stage_awaits_replies, SAME_DEADLINE},
     {GOAL_REPLIES,    GOAL_SETTLE,     stage_has_more,       NEW_DEADLINE},
     /* clang-format on */
@@ -244,7 +244,7 @@ static const struct transition {
 static struct transition find_transition(const struct cluster *c) {
     for (size_t i = 0; i < sizeof transitions / sizeof transitions[0]; i++) {
         const struct transition *t = &transitions[i];
-        if (t->from == c->goal.stage && (t->applies == NULL || t->applies(c))) return *t;
+        if (t->from == c->goal.stage && (t->applies == nullptr || t->applies(c))) return *t;
     }
     return (struct transition){.to = stage_awaits_replies(c) ? GOAL_REPLIES : GOAL_REACHED};
 }
@@ -258,37 +258,37 @@ static void recall(struct cluster *c) {
 }
 
 static const struct stage {
-    void (*begin)(struct cluster *c);         /* NULL: there is nothing to prepare. */
-    void (*observe)(struct cluster *c);       /* Follows each step; may be NULL. */
-    void (*tick)(struct cluster *c);          /* Acts as the operator; may be NULL. */
-    bool (*is_done)(const struct cluster *c); /* NULL: a tick ends the stage. */
-    void (*end)(struct cluster *c); /* Precedes the choice of the next stage; may be NULL. */
+    void (*begin)(struct cluster *c);         /* nullptr: there is nothing to prepare. */
+    void (*observe)(struct cluster *c);       /* Follows each step; may be nullptr. */
+    void (*tick)(struct cluster *c);          /* Acts as the operator; may be nullptr. */
+    bool (*is_done)(const struct cluster *c); /* nullptr: a tick ends the stage. */
+    void (*end)(struct cluster *c); /* Precedes the choice of the next stage; may be nullptr. */
     uint64_t (*limit_us)(const struct cluster *c);
     /* The finding for a missed deadline; MESSAGE_COUNT: the stage just ends at its deadline. */
     enum message_id overdue;
 } stages[GOAL_REACHED] = {
     /* clang-format off */
-    [GOAL_LOAD]       = {NULL,             load_observe,    settle_tick,   load_is_done,
-                         NULL,             settle_us,       MESSAGE_NOT_CONVERGED},
-    [GOAL_SETTLE]     = {NULL,             settle_observe,  settle_tick,   settle_is_done,
-                         NULL,             settle_us,       MESSAGE_NOT_CONVERGED},
+    [GOAL_LOAD]       = {nullptr,             load_observe,    settle_tick,   load_is_done,
+                         nullptr,             settle_us,       MESSAGE_NOT_CONVERGED},
+    [GOAL_SETTLE]     = {nullptr,             settle_observe,  settle_tick,   settle_is_done,
+                         nullptr,             settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_QUIET]      = {quiet_begin,      quiet_observe,   quiet_tick,    quiet_is_done,
                          quiet_end,        settle_us,       MESSAGE_NOT_CONVERGED},
-    [GOAL_STAY]       = {stay_begin,       NULL,            stay_tick,     stay_is_done,
+    [GOAL_STAY]       = {stay_begin,       nullptr,            stay_tick,     stay_is_done,
                          stay_end,         stay_us,         MESSAGE_COUNT},
-    [GOAL_MATCH]      = {match_begin,      NULL,            match_tick,    NULL,
-                         NULL,             transfer_us,     MESSAGE_MATCH_UNKNOWN},
-    [GOAL_TRANSFER]   = {transfer_begin,   NULL,            transfer_tick, transfer_is_done,
+    [GOAL_MATCH]      = {match_begin,      nullptr,            match_tick,    nullptr,
+                         nullptr,             transfer_us,     MESSAGE_MATCH_UNKNOWN},
+    [GOAL_TRANSFER]   = {transfer_begin,   nullptr,            transfer_tick, transfer_is_done,
                          transfer_end,     transfer_us,     MESSAGE_TRANSFER_TIMED_OUT},
     [GOAL_NEW_LEADER] = {new_leader_begin, settle_observe,  settle_tick,   settle_is_done,
-                         NULL,             settle_us,       MESSAGE_NOT_CONVERGED},
+                         nullptr,             settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_REMOVAL]    = {removal_begin,    removal_observe, removal_tick,  removal_is_done,
                          removal_end,      settle_us,       MESSAGE_REMOVAL_NOT_MADE},
-    [GOAL_RETURN]     = {recall,           NULL,            return_tick,   return_is_done,
-                         NULL,             settle_us,       MESSAGE_NOT_CONVERGED},
+    [GOAL_RETURN]     = {recall,           nullptr,            return_tick,   return_is_done,
+                         nullptr,             settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_ROUND]      = {round_begin,      round_observe,   round_tick,    round_is_done,
-                         NULL,             settle_us,       MESSAGE_NOT_CONVERGED},
-    [GOAL_REPLIES]    = {NULL,             NULL,            NULL,          replies_is_done,
+                         nullptr,             settle_us,       MESSAGE_NOT_CONVERGED},
+    [GOAL_REPLIES]    = {nullptr,             nullptr,            nullptr,          replies_is_done,
                          replies_end,      replies_us,      MESSAGE_COUNT},
     /* clang-format on */
 };
@@ -332,7 +332,7 @@ static bool require_successes(struct cluster *c) {
 }
 
 void stage_end(struct cluster *c) {
-    if (stage_of(c)->end != NULL) stage_of(c)->end(c);
+    if (stage_of(c)->end != nullptr) stage_of(c)->end(c);
     struct transition t = find_transition(c);
     if (t.to == GOAL_REACHED && !c->goal.has_missed_replies &&
         (require_noops(c) || require_successes(c)))
@@ -343,14 +343,14 @@ void stage_end(struct cluster *c) {
         stage_extend(c);
         c->goal.established.count = 0;
     }
-    if (stage_of(c)->begin != NULL) stage_of(c)->begin(c);
+    if (stage_of(c)->begin != nullptr) stage_of(c)->begin(c);
 }
 
 void goal_advance(struct cluster *c) {
     if (c->goal.stage == GOAL_REACHED) return;
     const struct stage *stage = stage_of(c);
-    if (stage->observe != NULL) stage->observe(c);
-    if (stage->is_done == NULL || !stage->is_done(c)) return;
+    if (stage->observe != nullptr) stage->observe(c);
+    if (stage->is_done == nullptr || !stage->is_done(c)) return;
     stage_end(c);
     if (c->goal.stage == GOAL_SETTLE) goal_advance(c); /* It may have converged already. */
 }
@@ -367,7 +367,7 @@ void goal_skip_stages(struct cluster *c) {
 }
 
 void goal_operator_tick(struct cluster *c) {
-    if (c->goal.stage != GOAL_REACHED && stage_of(c)->tick != NULL) stage_of(c)->tick(c);
+    if (c->goal.stage != GOAL_REACHED && stage_of(c)->tick != nullptr) stage_of(c)->tick(c);
 }
 
 /* Raft measures time only with monotonic clocks, so a jump of a wall clock must not depose a leader.

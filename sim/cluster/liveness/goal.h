@@ -59,7 +59,7 @@ enum message_id goal_overdue_message(const struct cluster *c);
 /* True if the live quorum has converged, but its leader has yet to remove the voter as
  * requested. */
 bool goal_awaits_only_removal(const struct cluster *c);
-/* The oldest request to which the node still owes a reply; NULL: there is none. */
+/* The oldest request to which the node still owes a reply; nullptr: there is none. */
 const struct open_request *goal_find_unanswered(const struct cluster *c, node_id id);
 
 #endif

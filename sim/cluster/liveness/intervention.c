@@ -12,7 +12,7 @@
 /* ---- delayed packets ---- */
 
 bool liveness_end_delays(struct cluster *c) {
-    if (c->config.links != LINKS_TCP && node_facts(c->impl)->is_segment == NULL) return false;
+    if (c->config.links != LINKS_TCP && node_facts(c->impl)->is_segment == nullptr) return false;
     if (link_quality_hasten(c, cluster_ids(c), cluster_ids(c)) == 0) return false;
     c->excused_events = c->events;
     return true;

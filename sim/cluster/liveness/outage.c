@@ -53,7 +53,7 @@ static void note_fact(struct outage *o, const struct cluster *c, const struct fa
 /* A node that hides its commit index may never appear to reach `index`. The outage therefore also
  * ends when the live quorum has converged. */
 bool outage_observe(struct outage *o, const struct cluster *c) {
-    if (!o->has_served && c->record.effects != NULL) note_step(o, c);
+    if (!o->has_served && c->record.effects != nullptr) note_step(o, c);
     for (uint32_t i = 0; i < c->record.fact_count && !o->has_served; i++)
         note_fact(o, c, &c->record.facts[i]);
     if (!goal_is_recovering(&c->goal) || goal_has_final_requests(&c->goal)) return true;

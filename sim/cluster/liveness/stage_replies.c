@@ -22,16 +22,16 @@ static bool is_owed(const struct open_request *r, const struct node_view *v) {
 const struct open_request *goal_find_unanswered(const struct cluster *c, node_id id) {
     const struct open_requests *list = &c->open_requests[id];
     const struct process *p = &c->processes[id];
-    if (!p->is_alive || list->start_count != p->start_count) return NULL;
-    if (!node_set_has(find_debtors(c), id)) return NULL;
+    if (!p->is_alive || list->start_count != p->start_count) return nullptr;
+    if (!node_set_has(find_debtors(c), id)) return nullptr;
     for (const struct open_request *r = list->items; r < list->items + list->count; r++)
         if (is_owed(r, &p->view)) return r;
-    return NULL;
+    return nullptr;
 }
 
 bool stage_awaits_replies(const struct cluster *c) {
     FOR_EACH_NODE (id, cluster_ids(c))
-        if (goal_find_unanswered(c, id) != NULL) return true;
+        if (goal_find_unanswered(c, id) != nullptr) return true;
     return false;
 }
 

@@ -94,7 +94,7 @@ static void count_established(struct cluster *c) {
 static void count_reelections(struct cluster *c) {
     struct reelections *r = &c->goal.reelections;
     const struct node_view *v = cluster_view(c, c->record.node);
-    if (c->record.effects == NULL || !node_set_has(c->live_quorum, c->record.node)) return;
+    if (c->record.effects == nullptr || !node_set_has(c->live_quorum, c->record.node)) return;
     if (v->role != NODE_LEADER || c->record.before->role == NODE_LEADER) return;
     *r = (struct reelections){v->term == r->term ? r->count + 1 : 0, v->term};
 }

@@ -123,7 +123,7 @@ static bool has_new_error(struct stall_watch *w, const struct cluster *c) {
     bool is_new = false;
     for (const struct fact *f = c->record.facts; f < c->record.facts + c->record.fact_count; f++) {
         const struct kv_operation *o = kv_of_fact(c, f);
-        if (o != NULL && o->result >= KV_REFUSED)
+        if (o != nullptr && o->result >= KV_REFUSED)
             is_new |= note_error(w, &c->kv_history, f->u.operation);
     }
     return is_new;

@@ -230,7 +230,7 @@ struct action {
         uint64_t silence_us; /* 0: for ever. */
         struct {
             uint64_t stall_us;
-            const char *place; /* Borrowed (stall_place.h); NULL: `nth` selects the point. */
+            const char *place; /* Borrowed (stall_place.h); nullptr: `nth` selects the point. */
         };
         int64_t wall_us; /* Negative: back. */
         struct {
@@ -270,7 +270,7 @@ struct action {
 /* An action that was performed, for observers; all of it is borrowed for the call. */
 struct performed {
     const struct action *action;
-    const struct packet *packet; /* DELIVER, DROP, DUPLICATE: the packet; else NULL. */
+    const struct packet *packet; /* DELIVER, DROP, DUPLICATE: the packet; else nullptr. */
     const struct fact *facts;    /* The facts that the action added to the step record. */
     uint32_t fact_count;
     bool is_early; /* A tear or a stall within a step: that step is reported later. */
@@ -282,7 +282,7 @@ struct performed {
  * action that sent it. Both show the cluster as the whole step left it. */
 struct observer {
     void (*observe)(struct observer *self, const struct cluster *c, const struct performed *p);
-    struct observer *next; /* The next observer; NULL: none. */
+    struct observer *next; /* The next observer; nullptr: none. */
 };
 
 #endif

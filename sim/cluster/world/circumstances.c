@@ -19,7 +19,7 @@ static struct circumstances involve(const struct circumstances *run, node_set na
 }
 
 struct circumstances circumstances_of(const struct circumstances *run, const struct violation *v) {
-    return involve(run, violation_waiting_for(v) != NULL ? 0 : violation_nodes(v));
+    return involve(run, violation_waiting_for(v) != nullptr ? 0 : violation_nodes(v));
 }
 
 static bool is_intact(const struct option_values *list) {

@@ -11,7 +11,7 @@ const struct action_row action_table[ACTION_TYPE_COUNT] = {ACTION_ROWS(ACTION_RO
 
 void cluster_stop_node(const struct cluster *c, node_id id) {
     if (id != 0) cluster_enter_node(c, CLUSTER_PLACE_STOP, id, 0);
-    else if (c->before_call != NULL) c->before_call();
+    else if (c->before_call != nullptr) c->before_call();
     c->driver->stop(c, id);
 }
 
@@ -77,14 +77,14 @@ void cluster_add_side_action(struct cluster *c, struct action side_action,
                              const struct packet *packet) {
     assert(c->action.side_count < CLUSTER_SIDE_ACTIONS_MAX);
     side_action.at_us = c->clock_us;
-    if (packet != NULL) packet_keep(packet, &c->action.side_packets[c->action.side_count]);
+    if (packet != nullptr) packet_keep(packet, &c->action.side_packets[c->action.side_count]);
     c->action.sides[c->action.side_count++] = side_action;
 }
 
 /* ---- circumstances ---- */
 
 static void publish_circumstances(const struct cluster *c) {
-    if (c->place != NULL) c->place->circumstances = c->circumstances;
+    if (c->place != nullptr) c->place->circumstances = c->circumstances;
 }
 
 void cluster_begin_circumstances(struct cluster *c) {
@@ -99,7 +99,7 @@ void cluster_begin_circumstances(struct cluster *c) {
 
 void cluster_meet(struct cluster *c, enum met_event event, node_set nodes) {
     c->circumstances.met[event] |= nodes;
-    if (c->place != NULL) c->place->circumstances.met[event] |= nodes;
+    if (c->place != nullptr) c->place->circumstances.met[event] |= nodes;
 }
 
 void cluster_meet_members(struct cluster *c, const struct node_members *m, bool is_joint) {

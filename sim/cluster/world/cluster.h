@@ -135,9 +135,9 @@ struct cluster {
     size_t stride;
 
     /* Set by the owner of the cluster. */
-    struct observer *observer;   /* The first observer, borrowed; NULL: there is none. */
-    struct cluster_place *place; /* Written at each call of a node; borrowed; NULL: not needed. */
-    void (*before_call)(void);   /* Called before a node starts, steps or stops; may be NULL. */
+    struct observer *observer;   /* The first observer, borrowed; nullptr: there is none. */
+    struct cluster_place *place; /* Written at each call of a node; borrowed; nullptr: not needed. */
+    void (*before_call)(void);   /* Called before a node starts, steps or stops; may be nullptr. */
     bool is_scripted;            /* A scenario is played, which may name packets by their labels. */
     bool has_scripted_changes;   /* It changes the members, which only the views show. */
     bool has_scripted_commands;  /* It proposes commands, or reads them. */
@@ -158,7 +158,7 @@ struct cluster {
     uint64_t excused_events;
     uint64_t digest; /* A hash over all events: equal runs have equal digests. */
     uint64_t
-        *packet_digest; /* Gets a hash over the bytes that hosted nodes send, unless it is NULL. */
+        *packet_digest; /* Gets a hash over the bytes that hosted nodes send, unless it is nullptr. */
 
     /* What the setup phase of HOST_SETUP_PHASE still waits for: the first apply of these voters, and with
      * bit 0 an acknowledgement. */
@@ -294,14 +294,14 @@ void cluster_add_side_action(struct cluster *c, struct action side_action,
 static inline void cluster_enter_node(const struct cluster *c, uint8_t event, node_id id,
                                       node_id source) {
     struct cluster_place *place = c->place;
-    if (place != NULL) {
+    if (place != nullptr) {
         place->step = c->steps + (event != CLUSTER_PLACE_START && event != CLUSTER_PLACE_STOP);
         place->event = event;
         place->node = id;
         place->source = source;
         place->is_probe = place->is_in_status = false;
     }
-    if (c->before_call != NULL) c->before_call();
+    if (c->before_call != nullptr) c->before_call();
 }
 /* Frees the memory of the node's last incarnation, or of the probe for the id 0. */
 void cluster_stop_node(const struct cluster *c, node_id id);
@@ -326,7 +326,7 @@ static inline uint64_t cluster_resume_us(const struct cluster *c, struct event e
 
 /* True if packets have labels, which the nodes need not format otherwise. */
 static inline bool cluster_is_tracing(const struct cluster *c) {
-    return c->observer != NULL || c->is_scripted;
+    return c->observer != nullptr || c->is_scripted;
 }
 
 static inline bool cluster_has_clients(const struct cluster *c) {

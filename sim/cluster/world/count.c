@@ -65,7 +65,7 @@ static void count_role(struct cluster *c, node_id id, enum node_role role) {
  * pre-vote would make one. */
 static bool is_handed_over(const struct cluster *c, node_id id, uint64_t term) {
     node_id source = c->record.source;
-    if (source == 0 || c->record.received != NULL || !c->processes[source].is_alive) return false;
+    if (source == 0 || c->record.received != nullptr || !c->processes[source].is_alive) return false;
     const struct node_view *leader = cluster_view(c, source);
     return leader->role == NODE_LEADER && leader->term == term && leader->transfer == id;
 }

@@ -50,8 +50,8 @@ static void store_if_chosen(struct cluster *c, node_id id) {
     if (c->processes[id].applied <= held || !node_has(c->impl, HAS_DURABLE_MACHINE)) return;
     if (choice_take(c->choices, CHOICE_STORE, id, 2) == 0) return;
     downtime_store(c, id);
-    if (c->observer != NULL)
-        cluster_add_side_action(c, (struct action){.type = ACTION_STORE, .node = id}, NULL);
+    if (c->observer != nullptr)
+        cluster_add_side_action(c, (struct action){.type = ACTION_STORE, .node = id}, nullptr);
 }
 
 /* Raft survives corruption as long as those that still take part in elections hold a quorum of every
@@ -74,7 +74,7 @@ static void corrupt_if_chosen(struct cluster *c, node_id id) {
     if (c->disks[id].is_damaged) cluster_cover(c, COVERAGE_CORRUPTED_UNWRITTEN);
     cluster_meet(c, MET_CORRUPTION, node_bit(id));
     c->disk_driver->perform(c, &corruption);
-    if (c->observer != NULL) cluster_add_side_action(c, corruption, NULL);
+    if (c->observer != nullptr) cluster_add_side_action(c, corruption, nullptr);
 }
 
 /* A node may exit at each start until its disk has room again. Like a supervisor that backs off, the

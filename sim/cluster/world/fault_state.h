@@ -33,7 +33,7 @@ struct member_fault {
 
 /* The episode that ends the fault phase (episode.c). No checkpoint is taken during one. */
 struct episode {
-    const struct episode_step *step; /* The one that waits; NULL: there is no episode. */
+    const struct episode_step *step; /* The one that waits; nullptr: there is no episode. */
     uint64_t step_us;                /* The time of the one before. */
     node_id leader, follower;        /* The two that it is about, as of `term`. */
     node_id second;                  /* A follower that is kept apart; 0: none. */

@@ -35,7 +35,7 @@ void machine_end_read(struct cluster *c, node_id id, const struct node_read *rea
     if (cluster_view(c, id)->role != NODE_LEADER) cluster_cover(c, COVERAGE_READ_FOLLOWER);
 }
 
-bool machine_has_files(const struct cluster *c) { return node_machine(c->impl)->open != NULL; }
+bool machine_has_files(const struct cluster *c) { return node_machine(c->impl)->open != nullptr; }
 
 /* The crash follows from the setting node-seed and the time, not from choices, so that a seed has the
  * same schedule with every state machine. In a scenario, only a statement interrupts one. */
@@ -46,5 +46,5 @@ void machine_crash(struct cluster *c, node_id id) {
     struct action a = {.type = ACTION_STORE_CRASH, .node = id};
     a.u.store = directory_random_crash(hash_words(0, words, sizeof words / sizeof words[0]));
     c->store_crashes[id] = a.u.store;
-    if (c->observer != NULL) cluster_add_side_action(c, a, NULL);
+    if (c->observer != nullptr) cluster_add_side_action(c, a, nullptr);
 }

@@ -44,11 +44,11 @@ static uint32_t take_slot(struct network *n) {
 static bool __attribute__((cold)) take_large(struct network *n, uint32_t slot, uint32_t size) {
     enum { LARGE_SIZE_MAX = 256 << 20 };
     if (n->large_size + size <= LARGE_SIZE_MAX) {
-        n->large_bytes[slot] = shortage_realloc(NULL, size, "store a packet");
+        n->large_bytes[slot] = shortage_realloc(nullptr, size, "store a packet");
         n->large_size += size;
         return true;
     }
-    n->large_bytes[slot] = NULL;
+    n->large_bytes[slot] = nullptr;
     n->packets[slot].whole_size = 0;
     network_free(n, slot);
     return false;

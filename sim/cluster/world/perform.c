@@ -301,7 +301,7 @@ static enum action_status end_faults(struct cluster *c) {
     for (node_id id = 1; id <= cluster_count(c); id++) {
         struct process *p = &c->processes[id];
         struct files *files = c->disk_driver->files(c, id);
-        if (files != NULL) files_end_faults(files);
+        if (files != nullptr) files_end_faults(files);
         c->driver->end_faults(c, id);
         p->crash_at_us = p->crash_before = 0;
         p->planned_crash.u.crash.point = CRASH_NONE;
@@ -404,7 +404,7 @@ static enum action_status perform(struct cluster *c, const struct action *a) {
 /* ---- observers ---- */
 
 static void report(const struct cluster *c, const struct performed *p) {
-    for (struct observer *o = c->observer; o != NULL; o = o->next) o->observe(o, c, p);
+    for (struct observer *o = c->observer; o != nullptr; o = o->next) o->observe(o, c, p);
 }
 
 uint32_t action_planned_crash(const struct cluster *c,
@@ -432,12 +432,12 @@ static void report_all(const struct cluster *c, const struct action *a, uint32_t
                       .action = &planned[i], .facts = facts, .is_early = i + 1 < count});
     report(c,
            &(struct performed){.action = a,
-                               .packet = is_about_packet(a->type) ? &c->action.packet.packet : NULL,
+                               .packet = is_about_packet(a->type) ? &c->action.packet.packet : nullptr,
                                .facts = facts,
                                .fact_count = c->record.fact_count - fact_from});
     for (uint32_t i = 0; i < c->action.side_count; i++) {
         const struct packet *packet =
-            is_about_packet(c->action.sides[i].type) ? &c->action.side_packets[i].packet : NULL;
+            is_about_packet(c->action.sides[i].type) ? &c->action.side_packets[i].packet : nullptr;
         report(c, &(struct performed){
                       .action = &c->action.sides[i], .packet = packet, .facts = facts});
     }
@@ -473,7 +473,7 @@ perform_and_report(struct cluster *c, const struct action *action) {
 /* A delivery has no precondition and is no fault, so the engine's can bypass perform(). */
 enum action_status action_perform(struct cluster *c, const struct action *action) {
     network_begin_action(&c->network);
-    if (c->observer != NULL) return perform_and_report(c, action);
+    if (c->observer != nullptr) return perform_and_report(c, action);
     if (action->type == ACTION_DELIVER && action->slot != 0) return deliver(c, action->slot);
     return perform(c, action);
 }

@@ -12,7 +12,7 @@ struct probes {
     uint64_t versions[NODE_MAX + 1];
     const struct probe *failure; /* See probe_last_failure(). */
     uint64_t failure_step;
-    void (*watch)(bool is_begin);       /* May be NULL. */
+    void (*watch)(bool is_begin);       /* May be nullptr. */
     struct probe results[NODE_MAX + 1]; /* Element 0 is not cached. */
 };
 
@@ -20,7 +20,7 @@ struct probes *probes_new(void) { return calloc(1, sizeof(struct probes)); }
 
 void probes_clear(struct cluster *c) {
     c->probes->known = 0;
-    c->probes->failure = NULL;
+    c->probes->failure = nullptr;
 }
 
 void probes_watch(struct cluster *c, void (*watch)(bool is_begin)) { c->probes->watch = watch; }
@@ -35,19 +35,19 @@ static void note_power_loss(const struct cluster *c, node_id id) {
 static void run_probe(const struct cluster *c, node_id id, enum probe_disk disk,
                       struct probe *out) {
     const void *node = cluster_node(c, 0);
-    struct cluster_place place = c->place != NULL ? *c->place : (struct cluster_place){0};
-    if (c->probes->watch != NULL) c->probes->watch(true);
+    struct cluster_place place = c->place != nullptr ? *c->place : (struct cluster_place){0};
+    if (c->probes->watch != nullptr) c->probes->watch(true);
     out->has_failed = out->has_exited = false;
     cluster_enter_node(c, CLUSTER_PLACE_START, id, 0);
-    if (disk == PROBE_DURABLE && c->place != NULL) note_power_loss(c, id);
+    if (disk == PROBE_DURABLE && c->place != nullptr) note_power_loss(c, id);
     c->driver->start_probe(c, id, disk, out);
     c->impl->members(node, &out->members);
     uint64_t base = out->view.snapshot.index;
     for (uint64_t i = 0; i < out->view.last - base && i < NODE_LOG_MAX; i++)
         out->entries[i] = c->impl->entry(node, base + 1 + i);
     cluster_stop_node(c, 0);
-    if (c->place != NULL) *c->place = place;
-    if (c->probes->watch != NULL) c->probes->watch(false);
+    if (c->place != nullptr) *c->place = place;
+    if (c->probes->watch != nullptr) c->probes->watch(false);
 }
 
 const struct probe *probe_durable(const struct cluster *c, node_id id) {
@@ -78,14 +78,14 @@ const struct probe *probe_empty(const struct cluster *c, node_id id) {
 
 const struct probe *probe_last_failure(const struct cluster *c) {
     const struct probe *p = c->probes->failure;
-    return p != NULL && p->has_failed && c->probes->failure_step == c->steps ? p : NULL;
+    return p != nullptr && p->has_failed && c->probes->failure_step == c->steps ? p : nullptr;
 }
 
 void probe_add_losses(struct text *t, const struct cluster *c, node_id id) {
     const struct files *files = c->disk_driver->files(c, id);
     const uint32_t count = c->disk_driver->unsynced(c, id);
     /* The writes of node.h wait in a queue, and not in the files. */
-    if (files != NULL && count <= files_unsynced(files, UINT64_MAX))
+    if (files != nullptr && count <= files_unsynced(files, UINT64_MAX))
         files_describe_unsynced(files, count, t);
     else if (count > 0) text_add(t, "%u pending write%s", count, count == 1 ? "" : "s");
 }

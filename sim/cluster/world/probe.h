@@ -14,12 +14,12 @@ struct probe {
     bool has_failed;                         /* The copy has panicked, and the rest is empty. */
     bool is_too_long;       /* It has failed only because the simulator cannot hold its log. */
     bool has_exited;        /* It has called exit() in its start. */
-    const char *state_file; /* It has failed because it has read this file in TMPDIR; or NULL. */
+    const char *state_file; /* It has failed because it has read this file in TMPDIR; or nullptr. */
     char kind[64], reason[200];
     char backtrace[8192]; /* The text of its panic after the first line. */
 };
 
-/* The caller frees the result. NULL: there is no memory. */
+/* The caller frees the result. nullptr: there is no memory. */
 struct probes *probes_new(void);
 /* Forgets the results of the last run. */
 void probes_clear(struct cluster *c);
@@ -33,7 +33,7 @@ const struct probe *probe_durable(const struct cluster *c, node_id id);
 const struct probe *probe_written(const struct cluster *c, node_id id);
 /* The node after a wipe. Borrowed until the next call of any probe. */
 const struct probe *probe_empty(const struct cluster *c, node_id id);
-/* The last probe_durable() that has failed, if that was since the last step; else NULL. */
+/* The last probe_durable() that has failed, if that was since the last step; else nullptr. */
 const struct probe *probe_last_failure(const struct cluster *c);
 /* Adds the writes that probe_durable() leaves out, in the words of files_lost(). */
 void probe_add_losses(struct text *t, const struct cluster *c, node_id id);

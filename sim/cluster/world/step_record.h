@@ -91,7 +91,7 @@ struct step_record {
     enum node_event_type event;         /* FACT_STEP: what the node has got. */
     uint64_t command;                   /* FACT_STEP: that of a proposal; else 0. */
     node_id source;                     /* FACT_STEP: the sender of the packet; 0: no packet. */
-    const struct promise *received;     /* The promise of that packet; NULL: none. */
+    const struct promise *received;     /* The promise of that packet; nullptr: none. */
     uint64_t stamp, echo;               /* As in that packet, if the cluster has stamps. */
     uint64_t sent_step, echo_step;      /* As in that packet. */
     struct cause cause;                 /* FACT_STEP: what the node works on. */
@@ -103,12 +103,12 @@ struct step_record {
 
 /* Whether a crash of the node in this step is its own exit. */
 static inline bool record_is_exit(const struct step_record *r, node_id id) {
-    return r->effects != NULL && r->node == id && r->effects->shut_down;
+    return r->effects != nullptr && r->node == id && r->effects->shut_down;
 }
 
 /* Whether the node has refused a request in this step. `refused` is undefined for other events. */
 static inline bool record_is_refusal(const struct step_record *r) {
-    return r->effects != NULL &&
+    return r->effects != nullptr &&
            (r->event == NODE_PROPOSE || r->event == NODE_CHANGE || r->event == NODE_TRANSFER) &&
            r->effects->refused;
 }

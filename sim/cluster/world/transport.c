@@ -67,7 +67,7 @@ uint32_t transport_next(struct cluster *c, uint32_t slot) {
  * the packet. */
 static void note_side_action(struct cluster *c, enum action_type type, uint32_t slot) {
     const struct packet *p = network_packet(&c->network, slot);
-    if (c->observer == NULL) return;
+    if (c->observer == nullptr) return;
     struct action side_action = {.type = type,
                                  .node = p->target,
                                  .source = p->source,
@@ -292,7 +292,7 @@ static uint32_t find_oldest(const struct cluster *c, node_id source, node_id tar
 /* Connections to `target` break: all that is in flight is lost. `source` 0: those of all nodes. The
  * oldest packet goes first, so that a recording can name each one without a number. */
 static void disconnect_pair(struct cluster *c, node_id source, node_id target) {
-    if (c->config.links != LINKS_TCP && node_facts(c->impl)->is_segment == NULL) return;
+    if (c->config.links != LINKS_TCP && node_facts(c->impl)->is_segment == nullptr) return;
     for (uint32_t oldest; (oldest = find_oldest(c, source, target)) < c->queue.count;) {
         uint32_t slot = queue_take(&c->queue, oldest).item;
         cluster_cover(c, COVERAGE_LOSS);
@@ -318,7 +318,7 @@ bool transport_arrive(struct cluster *c, uint32_t slot, struct node_event *out) 
     out->u.packet.source = p->source;
     out->u.packet.size = p->size;
     out->u.packet.bytes = p->bytes;
-    c->record.received = p->has_promise ? &p->promise : NULL;
+    c->record.received = p->has_promise ? &p->promise : nullptr;
     c->record.cause.has_promise = p->has_promise;
     c->record.cause.is_duplicate = p->is_copy;
     c->record.cause.is_rejected = false;

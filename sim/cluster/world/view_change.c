@@ -20,7 +20,7 @@ static uint32_t snapshot_changes(const struct node_view *before, const struct no
 
 uint32_t view_changes(const struct cluster *c) {
     const struct process *p = &c->processes[c->record.node];
-    if (c->record.effects == NULL || !p->is_alive) return 0;
+    if (c->record.effects == nullptr || !p->is_alive) return 0;
     const struct node_view *before = c->record.before, *after = &p->view;
     /* The first view of an incarnation shows only what it has recovered. */
     if (before->term == 0 && p->start_count > 1) return 0;

@@ -154,8 +154,8 @@ static bool may_reach_window(struct register_call *call, uint64_t window, uint64
 
 static enum register_verdict search_order(const struct reply *r, bool has_revisions) {
     enum { WINDOW_CALLS = REGISTER_CALLS_MAX - 32 };
-    if (r->k->search == NULL) r->k->search = calloc(1, sizeof *r->k->search);
-    if (r->k->search == NULL) shortage_exit("check the history of a key");
+    if (r->k->search == nullptr) r->k->search = calloc(1, sizeof *r->k->search);
+    if (r->k->search == nullptr) shortage_exit("check the history of a key");
     struct register_search *s = r->k->search;
     struct register_call call, *first = s->calls + REGISTER_CALLS_MAX;
     uint64_t window = 0, hidden_before = 0;
@@ -360,7 +360,7 @@ static void check_change(const struct reply *r) {
 static void clear_verdict(struct kv_verdict *v) {
     v->count = 0;
     v->has_compared = false;
-    v->limit = NULL;
+    v->limit = nullptr;
     v->variant = VARIANT_NONE;
 }
 

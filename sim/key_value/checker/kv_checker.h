@@ -10,7 +10,7 @@
 #include "register.h"
 
 struct kv_verdict {
-    const char *limit; /* NULL, or a literal that says why there is no verdict. */
+    const char *limit; /* nullptr, or a literal that says why there is no verdict. */
     enum message_id message;
     enum variant_id variant; /* VARIANT_ANOMALY_UNDECIDED: a stale read would explain it. */
     bool fits_repeat;        /* With that variant: so would a second execution of a write. */

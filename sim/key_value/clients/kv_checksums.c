@@ -10,7 +10,7 @@
 bool kv_checksums_are_offered(const struct cluster *c) {
     const struct host_option *option = declared_option_find(c->impl, KV_CHECKSUM);
     return node_has_call(c->impl, KV_CHECKSUM) &&
-           (option == NULL || declared_option_value(option, &c->config.options) != 0);
+           (option == nullptr || declared_option_value(option, &c->config.options) != 0);
 }
 
 void kv_checksums_begin(struct cluster *c, node_set nodes) {

@@ -77,15 +77,15 @@ static bool put_new_key(struct cluster *c, node_id id) {
 
 const char *kv_contention_call_name(const struct cluster *c, uint32_t number) {
     const char *name = node_kv_call(c->impl, number);
-    if (name == NULL || !node_has_call(c->impl, name)) return NULL;
+    if (name == nullptr || !node_has_call(c->impl, name)) return nullptr;
     const struct host_option *option = declared_option_find(c->impl, name);
-    return option == NULL || declared_option_value(option, &c->config.options) != 0 ? name : NULL;
+    return option == nullptr || declared_option_value(option, &c->config.options) != 0 ? name : nullptr;
 }
 
 static bool chooses_call(struct cluster *c, node_id id) {
     const uint32_t chosen = choose(c, CHOICE_KV_CALL, node_facts(c->impl)->kv_call_count + 1);
-    const char *name = chosen != 0 ? kv_contention_call_name(c, chosen - 1) : NULL;
-    if (name == NULL || !send_contending(c, id, (struct kv_request){.type = KV_CALL, .name = name}))
+    const char *name = chosen != 0 ? kv_contention_call_name(c, chosen - 1) : nullptr;
+    if (name == nullptr || !send_contending(c, id, (struct kv_request){.type = KV_CALL, .name = name}))
         return false;
     if (strcmp(name, KV_CHECKSUM) == 0 && kv_checksums_exist(c))
         kv_checksums_begin(c, cluster_voters(c) & ~node_bit(id));
@@ -236,12 +236,12 @@ bool kv_contention_next(struct cluster *c, node_id leader) {
     const node_id id = chosen != 0 ? chosen : leader;
     if (c->is_warming_up) return put_new_key(c, id);
     if (chooses_call(c, id)) return c->kv->checksums.due != 0;
-    struct kv_watcher *ended = NULL;
+    struct kv_watcher *ended = nullptr;
     for (struct kv_watcher *watcher = w->watchers; watcher < w->watchers + KV_WATCHERS; watcher++)
         if (watcher->watch != 0 && contending_watch(c, watcher)->result != KV_PENDING)
             ended = watcher;
     const bool has_rival =
-        ended != NULL && w->rivals == 0 ? resume_watch(c, ended, id) : contend(c, id);
+        ended != nullptr && w->rivals == 0 ? resume_watch(c, ended, id) : contend(c, id);
     w->rivals = has_rival && w->rivals <= c->config.clients ? w->rivals + 1 : 0;
     return w->rivals != 0;
 }

@@ -9,7 +9,7 @@
 bool kv_contention_next(struct cluster *c, node_id leader);
 /* Sends a put or a get for the key that was written last. */
 void kv_contention_send(struct cluster *c, enum kv_type type, node_id id);
-/* Returns the name of that own operation of the store; NULL: it has none, or it is off in this run. */
+/* Returns the name of that own operation of the store; nullptr: it has none, or it is off in this run. */
 const char *kv_contention_call_name(const struct cluster *c, uint32_t number);
 
 #endif

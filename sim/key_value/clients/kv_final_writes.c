@@ -55,7 +55,7 @@ static bool applies(const struct cluster *c, const struct kv_final_writes *w) {
     case FINAL_WATCH:
     case FINAL_WATCHED_PUT:
     case FINAL_REPORT: return node_has_kv(c->impl, KV_WATCH);
-    case FINAL_CALL: return kv_contention_call_name(c, w->item) != NULL;
+    case FINAL_CALL: return kv_contention_call_name(c, w->item) != nullptr;
     case FINAL_OLD_CHECKSUMS: return kv_checksums_are_offered(c);
     case FINAL_CHECKSUMS: return kv_checksums_exist(c);
     case FINAL_NODE_PUT: return node_set_has(c->live_quorum & cluster_voters(c), (node_id)w->item);
@@ -200,7 +200,7 @@ static bool compare_replicas(struct cluster *c, struct kv_final_writes *w) {
         if (is_compared || w->attempts == ROUNDS_MAX || !kv_checksums_exist(c)) {
             if (kv_checksums_exist(c))
                 result_counts_note(&c->results, "comparison of checksums",
-                                   is_compared ? NULL : "the nodes have returned no common index");
+                                   is_compared ? nullptr : "the nodes have returned no common index");
             finish_final_writes(c, w);
             return false;
         }

@@ -41,7 +41,7 @@ bool kv_maintenance_next(struct cluster *c) {
     if (m->node > cluster_count(c) || !cluster_listens(c, m->node)) return false;
     while (m->call < HOST_KV_CALLS_MAX) {
         const char *name = kv_contention_call_name(c, m->call++);
-        if (name != NULL)
+        if (name != nullptr)
             return kv_lane_send(c, &m->lane, m->node,
                                 (struct kv_request){.type = KV_CALL, .name = name});
     }

@@ -21,10 +21,10 @@ static bool has_lasted(const struct cluster *c, uint64_t from_us, uint32_t elect
 /* Only the leader may accept the request, even if it is the one that leaves. */
 static bool ask_operator(struct cluster *c, const char *name, node_id member,
                          const struct kv_operation *last) {
-    if (last != NULL &&
+    if (last != nullptr &&
         c->clock_us < last->ended.at_us + c->config.election_us_max / cluster_count(c))
         return false;
-    node_id id = (node_id)(last != NULL ? last->node % cluster_count(c) + 1
+    node_id id = (node_id)(last != nullptr ? last->node % cluster_count(c) + 1
                                         : leader_presumed(c, cluster_ids(c)));
     if (id == 0) id = 1;
     kv_lane_find_listener(c, &id);
@@ -34,7 +34,7 @@ static bool ask_operator(struct cluster *c, const char *name, node_id member,
 
 /* Only the end of its node ends a request that a client never answers. */
 static bool remove_member(struct cluster *c, node_id id, const struct kv_operation *last) {
-    if (last == NULL || last->result != KV_PENDING) return ask_operator(c, KV_LEAVE, id, last);
+    if (last == nullptr || last->result != KV_PENDING) return ask_operator(c, KV_LEAVE, id, last);
     return has_lasted(c, last->begun.at_us, KV_LANE_ELECTIONS) &&
            perform(c, ACTION_CRASH, (node_id)last->node);
 }
@@ -50,7 +50,7 @@ static bool wipe_member(struct cluster *c, node_id id) {
 static bool add_member(struct cluster *c, const struct kv_replacement *r,
                        const struct kv_operation *last) {
     enum { REPEAT_ELECTIONS = 16 };
-    if (last == NULL) return ask_operator(c, KV_JOIN, r->node, NULL);
+    if (last == nullptr) return ask_operator(c, KV_JOIN, r->node, nullptr);
     const bool is_pending = last->result == KV_PENDING;
     if (node_set_has(c->gone, r->node) && (!is_pending || has_lasted(c, last->begun.at_us, 1)))
         return perform(c, ACTION_RESTART, r->node);
@@ -67,7 +67,7 @@ bool kv_operator_next(struct cluster *c) {
     const node_id id = c->is_liveness_phase ? r->node : c->kv->replaced;
     if (id == 0) return false;
     assert(r->node == 0 || r->node == id);
-    const struct kv_operation *last = r->request != 0 ? kv_at(&c->kv_history, r->request) : NULL;
+    const struct kv_operation *last = r->request != 0 ? kv_at(&c->kv_history, r->request) : nullptr;
     if (r->step <= REPLACEMENT_LEAVING) return remove_member(c, id, last);
     return r->step == REPLACEMENT_LEFT ? wipe_member(c, id) : add_member(c, r, last);
 }

@@ -18,7 +18,7 @@ enum { ROUNDS_MAX = 40, NODE_EVENTS_MAX = 20000 };
 
 struct final_reader {
     struct cluster *c;
-    struct checks *checks; /* NULL while it asks for checksums, because the violation stands. */
+    struct checks *checks; /* nullptr while it asks for checksums, because the violation stands. */
     uint32_t key;
     node_set members;
     uint64_t events_max;
@@ -30,12 +30,12 @@ struct final_reader {
 
 static bool has_reader_ended(const struct final_reader *r) {
     if (r->c->events >= r->events_max) return true;
-    return r->checks != NULL &&
-           (checks_violation(r->checks) != NULL || checks_undecided(r->checks) != NULL);
+    return r->checks != nullptr &&
+           (checks_violation(r->checks) != nullptr || checks_undecided(r->checks) != nullptr);
 }
 
 static void observe_for_reader(struct final_reader *r) {
-    if (r->checks != NULL) checks_observe(r->checks, r->c, &r->c->record);
+    if (r->checks != nullptr) checks_observe(r->checks, r->c, &r->c->record);
 }
 
 static void perform_for_reader(struct final_reader *r, struct action a) {
@@ -132,7 +132,7 @@ static void read_key(struct final_reader *r, _Atomic uint64_t *heartbeat) {
     for (int round = 0; round < ROUNDS_MAX && !has_reader_ended(r); round++) {
         begin_round(r);
         pass_timeout(r);
-        if (heartbeat != NULL) atomic_fetch_add_explicit(heartbeat, 1, memory_order_relaxed);
+        if (heartbeat != nullptr) atomic_fetch_add_explicit(heartbeat, 1, memory_order_relaxed);
         if (end_round(r)) return;
     }
 }
@@ -141,7 +141,7 @@ static void read_key(struct final_reader *r, _Atomic uint64_t *heartbeat) {
 
 /* Returns the index of two different checksums if only further ones can show the odd node; otherwise 0. */
 static uint64_t find_tied_index(const struct cluster *c, const struct violation *v) {
-    if (v == NULL || v->message != MESSAGE_CHECKSUM_DIFFERS || cluster_count(c) < 3) return 0;
+    if (v == nullptr || v->message != MESSAGE_CHECKSUM_DIFFERS || cluster_count(c) < 3) return 0;
     const uint64_t index = v->evidence[0].operation.revision;
     return kv_checksums_find_odd(&c->kv_history, index).id == 0 ? index : 0;
 }
@@ -155,7 +155,7 @@ static void break_tie(struct final_reader *r, uint64_t index, _Atomic uint64_t *
         FOR_EACH_NODE (id, r->members)
             send(r, id, (struct kv_request){KV_CALL, .name = KV_CHECKSUM});
         pass_timeout(r);
-        if (heartbeat != NULL) atomic_fetch_add_explicit(heartbeat, 1, memory_order_relaxed);
+        if (heartbeat != nullptr) atomic_fetch_add_explicit(heartbeat, 1, memory_order_relaxed);
         if (kv_checksums_find_odd(&r->c->kv_history, index).id != 0) return;
     }
 }
@@ -167,7 +167,7 @@ bool final_reads_run(struct cluster *c, struct checks *checks, _Atomic uint64_t 
     const uint32_t key = miss_begin_reads(checks);
     if (key == 0 && tied_index == 0) return false;
     struct final_reader r = {.c = c,
-                             .checks = key != 0 ? checks : NULL,
+                             .checks = key != 0 ? checks : nullptr,
                              .key = key,
                              .members =
                                  active_members_find(c, 0).named & c->reach & ~c->unrecoverable,
@@ -177,7 +177,7 @@ bool final_reads_run(struct cluster *c, struct checks *checks, _Atomic uint64_t 
     struct observer *observer = c->observer;
     const struct cluster_config config = c->config;
     c->choices = &none;
-    c->observer = NULL;
+    c->observer = nullptr;
     adversary_end(c);
     episode_end(c);
     if (key != 0) read_key(&r, heartbeat);

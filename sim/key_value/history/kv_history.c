@@ -73,7 +73,7 @@ void kv_history_end(struct kv_history *h, kv_id id, const struct kv_reply *r,
     o->result = r->result;
     o->leader = r->leader;
     struct text note = text_begin(o->note, sizeof o->note);
-    if (r->note != NULL) text_add_printable(&note, r->note);
+    if (r->note != nullptr) text_add_printable(&note, r->note);
     text_mark_cut(&note, "...");
     if (r->result == KV_OK && strcmp(o->name, KV_CHECKSUM) == 0 && o->note[0] != 0 &&
         r->revision != 0) {

@@ -33,7 +33,7 @@ struct kv_reply {
     uint32_t key; /* Of a report; 0: it is KV_PROGRESS. */
     uint32_t value;
     uint64_t revision, store_revision;
-    const char *note; /* One printable line, or NULL. */
+    const char *note; /* One printable line, or nullptr. */
 };
 
 void kv_history_clear(struct kv_history *h);

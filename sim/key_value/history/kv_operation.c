@@ -103,7 +103,7 @@ static void put_name(struct json_writer *w, const char *key, const struct kv_ope
     char name[16];
     struct text t = text_begin(name, sizeof name);
     text_add(&t, "%c%u", letter, number);
-    if (number == 0) json_put_string(w, key, NULL);
+    if (number == 0) json_put_string(w, key, nullptr);
     else json_put_string(w, key, number == KV_GARBAGE ? o->note : name);
 }
 
@@ -118,7 +118,7 @@ void kv_put_operation(struct json_writer *w, const char *key, const struct kv_op
     if (o->revision != 0) json_put_uint(w, "revision", o->revision);
     if (o->store_revision != 0) json_put_uint(w, "store_revision", o->store_revision);
     json_put_uint(w, "first_step", o->begun.step);
-    if (o->result == KV_PENDING) json_put_string(w, "last_step", NULL);
+    if (o->result == KV_PENDING) json_put_string(w, "last_step", nullptr);
     else json_put_uint(w, "last_step", o->ended.step);
     json_close(w);
 }

@@ -4,7 +4,6 @@
 #ifndef KV_OPERATION_H
 #define KV_OPERATION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct json_writer;

@@ -38,7 +38,7 @@ struct host_kv_request kv_payload_request(const struct payload_sizes *sizes,
     const size_t room = (size_t)sizes->value_max + NAME_SIZE;
     memory->size = 0;
     char *bytes = arena_add(memory, NAME_SIZE + 2 * room);
-    if (bytes == NULL) shortage_exit("store a value");
+    if (bytes == nullptr) shortage_exit("store a value");
     if (o->member != 0) {
         snprintf(bytes, NAME_SIZE, "%u", o->member);
         return (struct host_kv_request){
@@ -79,7 +79,7 @@ static uint32_t describe_garbage(const char *bytes, size_t size, char note[KV_NO
 }
 
 uint32_t kv_payload_key(const char *key, char note[KV_NOTE_SIZE]) {
-    if (key == NULL) return KV_ABSENT;
+    if (key == nullptr) return KV_ABSENT;
     uint32_t number = 0;
     const size_t size = strlen(key);
     return size > 0 && read_name('k', key, size, &number) == size
@@ -89,7 +89,7 @@ uint32_t kv_payload_key(const char *key, char note[KV_NOTE_SIZE]) {
 
 uint32_t kv_payload_value(const struct payload_sizes *sizes, const char *bytes, size_t size,
                           char note[KV_NOTE_SIZE]) {
-    if (bytes == NULL) return KV_ABSENT;
+    if (bytes == nullptr) return KV_ABSENT;
     uint32_t number = 0;
     size_t at = read_name('v', bytes, size, &number);
     if (at == 0 || size != padded_size(sizes, number, at))

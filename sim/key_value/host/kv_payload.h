@@ -13,7 +13,7 @@ struct host_kv_request kv_payload_request(const struct payload_sizes *sizes,
                                           const struct kv_history *h, kv_id id,
                                           struct arena *memory);
 
-/* These return a number, KV_ABSENT for NULL, or KV_GARBAGE, which they describe in `note`. */
+/* These return a number, KV_ABSENT for nullptr, or KV_GARBAGE, which they describe in `note`. */
 uint32_t kv_payload_key(const char *key, char note[KV_NOTE_SIZE]);
 uint32_t kv_payload_value(const struct payload_sizes *sizes, const char *bytes, size_t size,
                           char note[KV_NOTE_SIZE]);

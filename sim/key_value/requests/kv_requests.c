@@ -17,8 +17,8 @@ static struct kv_moment in_step(const struct cluster *c) {
 }
 
 static bool is_pending_at(const struct cluster *c, node_id id, kv_id request) {
-    const struct kv_operation *o = request != 0 ? kv_at(&c->kv_history, request) : NULL;
-    return o != NULL && o->node == id && o->result == KV_PENDING && o->type != KV_CANCEL;
+    const struct kv_operation *o = request != 0 ? kv_at(&c->kv_history, request) : nullptr;
+    return o != nullptr && o->node == id && o->result == KV_PENDING && o->type != KV_CANCEL;
 }
 
 static bool is_number(uint32_t number) { return number >= 1 && number <= KV_NUMBER_MAX; }
@@ -46,10 +46,10 @@ enum action_status kv_requests_begin(struct cluster *c, node_id id, const struct
 /* A store that finds a mismatch in every compare-and-set has not shown that one works. */
 static void count(struct cluster *c, const struct kv_operation *o, const char *error) {
     if (o->result == KV_MISMATCH) error = "mismatch";
-    if (error == NULL || error[0] == 0) error = kv_result_names[o->result];
+    if (error == nullptr || error[0] == 0) error = kv_result_names[o->result];
     if (o->type != KV_WATCH || o->result != KV_OK)
         result_counts_note(&c->results, o->type == KV_CALL ? o->name : kv_type_names[o->type],
-                           o->result == KV_OK ? NULL : error);
+                           o->result == KV_OK ? nullptr : error);
     if (kv_has_written(o)) cluster_count_acknowledged(c);
     if (o->type == KV_GET && o->result == KV_OK) cluster_cover(c, COVERAGE_READ_SERVED);
 }
@@ -77,7 +77,7 @@ void kv_requests_report(struct cluster *c, node_id id, kv_id request, const stru
     if (!is_pending_at(c, id, request) || kv_history_is_full(&c->kv_history)) return;
     const kv_id report = kv_history_report(&c->kv_history, request, r, in_step(c));
     if (report != 0) add_operation_fact(c, id, report);
-    if (r->key != 0) result_counts_note(&c->results, kv_type_names[KV_WATCH], NULL);
+    if (r->key != 0) result_counts_note(&c->results, kv_type_names[KV_WATCH], nullptr);
 }
 
 void kv_requests_crash(struct cluster *c, node_id id) {

@@ -19,9 +19,9 @@ void kv_requests_crash(struct cluster *c, node_id id);
 /* Ends the setup phase if it has waited long enough for the voters. */
 void kv_requests_limit_setup(struct cluster *c);
 
-/* Returns the operation that has ended with the fact, or NULL if the fact is of another type. */
+/* Returns the operation that has ended with the fact, or nullptr if the fact is of another type. */
 static inline const struct kv_operation *kv_of_fact(const struct cluster *c, const struct fact *f) {
-    return f->type == FACT_KV ? kv_at(&c->kv_history, f->u.operation) : NULL;
+    return f->type == FACT_KV ? kv_at(&c->kv_history, f->u.operation) : nullptr;
 }
 
 #endif

@@ -50,5 +50,5 @@ void check_key_value(struct checks *k, const struct observation *o) {
     if (k->miss.state == MISS_READING) return;
     if (verdict->variant == VARIANT_ANOMALY_UNDECIDED) miss_observe(k, verdict);
     else if (verdict->count > 0) kv_report_verdict(k, verdict);
-    else if (verdict->limit != NULL) findings_reach_limit(&k->found, verdict->limit);
+    else if (verdict->limit != nullptr) findings_reach_limit(&k->found, verdict->limit);
 }

@@ -17,7 +17,7 @@ static void cite_operation(struct checks *k, kv_id id) {
         text_add(&t, "; it was sent in step %" PRIu64, o->begun.step);
     struct evidence *e =
         check_cite(&k->found, has_ended ? o->ended.step : o->begun.step, o->node, "%s", line);
-    if (e != NULL) e->operation = *o;
+    if (e != nullptr) e->operation = *o;
 }
 
 /* Evidence of one step stays in the order in which it is added. */
@@ -64,7 +64,7 @@ static const char *name_anomaly(const struct kv_verdict *v, enum variant_id vari
         return v->fits_repeat ? "stale read or repeated write" : "stale read";
     if (variant == VARIANT_ANOMALY_UNDECIDED && v->fits_repeat)
         return "lost write, stale read or repeated write";
-    return variant == VARIANT_ANOMALY_UNDECIDED && missed != 0 ? "lost write or stale read" : NULL;
+    return variant == VARIANT_ANOMALY_UNDECIDED && missed != 0 ? "lost write or stale read" : nullptr;
 }
 
 /* ---- findings ---- */
@@ -85,7 +85,7 @@ static struct violation_fields fields_of(const struct kv_history *h, const struc
     return (struct violation_fields){.node = kv_at(h, named[0])->node,
                                      .anomaly = name_anomaly(v, variant, named[1]),
                                      .entry = texts[0],
-                                     .other_entry = named[1] != 0 ? texts[1] : NULL};
+                                     .other_entry = named[1] != 0 ? texts[1] : nullptr};
 }
 
 void kv_report_verdict(struct checks *k, const struct kv_verdict *verdict) {
@@ -93,7 +93,7 @@ void kv_report_verdict(struct checks *k, const struct kv_verdict *verdict) {
     k->found.arguments = fields_of(&k->cluster->kv_history, verdict, verdict->variant, texts);
     findings_report(&k->found, verdict->message);
     check_variant(&k->found, verdict->variant);
-    if (k->found.latest == NULL) return;
+    if (k->found.latest == nullptr) return;
     const uint32_t room = EVIDENCE_OF_RULE_MAX - k->found.latest->evidence_count;
     const uint32_t shown = verdict->count <= room ? verdict->count : room - 1;
     cite_in_order(k, verdict->cited, shown);

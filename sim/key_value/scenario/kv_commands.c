@@ -41,13 +41,13 @@ static uint32_t find_next(const struct player *p, const struct statement *s, uin
     return find_earlier(p, number);
 }
 
-/* Returns NULL for the number 0. */
+/* Returns nullptr for the number 0. */
 static const struct kv_operation *operation_at(const struct player *p, uint32_t number) {
-    if (number == 0) return NULL;
+    if (number == 0) return nullptr;
     return kv_at(&p->simulator->cluster->kv_history, name_at(p, number)->operation);
 }
 
-/* Returns NULL if no recent request has that name. */
+/* Returns nullptr if no recent request has that name. */
 static const struct kv_operation *find_operation(const struct player *p, text_id name) {
     return operation_at(p, find_last(p, name));
 }
@@ -66,7 +66,7 @@ void kv_commands_count_all(struct player *p, text_id name) {
 
 static void add_name(struct player *p, text_id name, kv_id operation) {
     const bool starts_over =
-        kv_commands_holds(p, &(struct statement){.form = FORM_COMMITTED, .name = name}, NULL);
+        kv_commands_holds(p, &(struct statement){.form = FORM_COMMITTED, .name = name}, nullptr);
     uint32_t *bucket = &p->kv_buckets[scenario_bucket(p->scenario, name)];
     p->kv_names[++p->kv_name_count % PLAYER_KV_NAMES_MAX] =
         (struct kv_name){name, operation, *bucket, starts_over};
@@ -91,28 +91,28 @@ enum action_status kv_commands_send(struct player *p, const struct statement *s)
 
 bool kv_commands_is_pending(const struct player *p, text_id name) {
     const struct kv_operation *o = find_operation(p, name);
-    return o != NULL && o->result == KV_PENDING;
+    return o != nullptr && o->result == KV_PENDING;
 }
 
 /* ---- the copies of the nodes ---- */
 
-/* The last local get of the key since the node has started, or NULL. */
+/* The last local get of the key since the node has started, or nullptr. */
 static const struct kv_operation *last_local_get(const struct cluster *c, node_id id,
                                                  uint32_t key) {
     FOR_EACH_OF_KEY (request, &c->kv_history, key) {
         const struct kv_operation *o = kv_at(&c->kv_history, request);
         if (o->type == KV_LOCAL_GET && o->node == id)
-            return request > c->kv->crashed_at[id] ? o : NULL;
+            return request > c->kv->crashed_at[id] ? o : nullptr;
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool has_copy(const struct cluster *c, node_id id, const struct kv_operation *write) {
-    const struct kv_operation *get = write != NULL ? last_local_get(c, id, write->key) : NULL;
-    return get != NULL && get->result == KV_OK && get->value == write->value;
+    const struct kv_operation *get = write != nullptr ? last_local_get(c, id, write->key) : nullptr;
+    return get != nullptr && get->result == KV_OK && get->value == write->value;
 }
 
-/* Returns a node that is not known to have a write of `applied` or `converged`, or 0. The write is NULL if it was
+/* Returns a node that is not known to have a write of `applied` or `converged`, or 0. The write is nullptr if it was
  * never sent. */
 static node_id find_lacking(const struct player *p, const struct statement *s,
                             const struct kv_operation **write) {
@@ -133,10 +133,10 @@ static bool ask(struct player *p, node_id id, uint32_t key, uint64_t steps) {
     enum { POLLS_PER_HEARTBEAT = 4 };
     const struct cluster *c = p->simulator->cluster;
     const struct kv_operation *get = last_local_get(c, id, key);
-    const bool is_pending = get != NULL && get->result == KV_PENDING;
+    const bool is_pending = get != nullptr && get->result == KV_PENDING;
     const uint32_t wait_us =
         is_pending ? c->config.election_us_max : c->config.heartbeat_us / POLLS_PER_HEARTBEAT;
-    if (get != NULL && c->clock_us <= get->begun.at_us + wait_us &&
+    if (get != nullptr && c->clock_us <= get->begun.at_us + wait_us &&
         (!c->is_manual || get->begun.step > steps))
         return false;
     struct action a = {.type = ACTION_KV, .node = id, .u.kv = {.type = KV_LOCAL_GET, .key = key}};
@@ -155,7 +155,7 @@ bool kv_commands_needs_polls(const struct cluster *c, const struct statement *s)
            node_has_kv(c->impl, KV_LOCAL_GET) && kv_commands_translates(c, s);
 }
 
-/* `write` is a proposal of the condition's command, or NULL. `o` is its read if it has one, and otherwise that proposal. */
+/* `write` is a proposal of the condition's command, or nullptr. `o` is its read if it has one, and otherwise that proposal. */
 static bool holds_for_operation(const struct cluster *c, const struct statement *s,
                                 const struct kv_operation *write, const struct kv_operation *o) {
     switch (s->form) {
@@ -165,7 +165,7 @@ static bool holds_for_operation(const struct cluster *c, const struct statement 
     case FORM_ACKNOWLEDGED: return o->result == KV_OK;
     case FORM_READ_PENDING: return o->result == KV_PENDING;
     case FORM_READ_NOTHING: return o->result == KV_OK && o->value == KV_ABSENT;
-    case FORM_READ_VALUE: return o->result == KV_OK && write != NULL && o->value == write->value;
+    case FORM_READ_VALUE: return o->result == KV_OK && write != nullptr && o->value == write->value;
     default: return o->result >= KV_REFUSED;
     }
 }
@@ -175,18 +175,18 @@ static bool poll_proposal(struct player *p, const struct statement *s, uint32_t 
     const struct cluster *c = p->simulator->cluster;
     const uint64_t steps = c->steps;
     const uint32_t key = operation_at(p, number)->key;
-    if (holds_for_operation(c, s, NULL, operation_at(p, number))) return true;
+    if (holds_for_operation(c, s, nullptr, operation_at(p, number))) return true;
     FOR_EACH_NODE (id, s->node != 0 ? node_bit(s->node) : cluster_voters(c)) ask(p, id, key, steps);
-    return holds_for_operation(c, s, NULL, operation_at(p, number));
+    return holds_for_operation(c, s, nullptr, operation_at(p, number));
 }
 
 /* A node that answers at once is asked for one key after the other. */
 static bool poll_copies(struct player *p, const struct statement *s) {
     const uint64_t steps = p->simulator->cluster->steps;
-    const struct kv_operation *write = NULL;
+    const struct kv_operation *write = nullptr;
     node_id id;
     do id = find_lacking(p, s, &write);
-    while (id != 0 && write != NULL && ask(p, id, write->key, steps));
+    while (id != 0 && write != nullptr && ask(p, id, write->key, steps));
     return id == 0;
 }
 
@@ -226,28 +226,28 @@ bool kv_commands_has_subject(const struct player *p, const struct statement *s) 
     const text_id name = s->value != 0 ? s->value : s->name;
     if (name != 0 && find_last(p, name) == 0) return false;
     if (!s->is_negated || !kv_statement_needs_copies(s)) return true;
-    const struct kv_operation *write = NULL;
+    const struct kv_operation *write = nullptr;
     const node_id id = find_lacking(p, s, &write);
-    return id == 0 || (write != NULL && has_recent_answer(p->simulator->cluster, id, write->key));
+    return id == 0 || (write != nullptr && has_recent_answer(p->simulator->cluster, id, write->key));
 }
 
 static bool have_copies(const struct player *p, const struct statement *s, struct text *is) {
-    const struct kv_operation *write = NULL;
+    const struct kv_operation *write = nullptr;
     const node_id id = find_lacking(p, s, &write);
-    if (is == NULL) return id == 0;
+    if (is == nullptr) return id == 0;
     if (id == 0) text_add(is, "local gets have returned those writes");
-    else if (write == NULL) text_add(is, "a command was never proposed");
+    else if (write == nullptr) text_add(is, "a command was never proposed");
     else describe_copy(s, write, id, false, is);
     return id == 0;
 }
 
-/* Returns the proposal for which the condition holds, or else the last one, or NULL. */
+/* Returns the proposal for which the condition holds, or else the last one, or nullptr. */
 static const struct kv_operation *choose_write(const struct player *p, const struct statement *s,
                                                const struct kv_operation *read) {
     const uint32_t last = find_last(p, s->name);
     for (uint32_t number = last; number != 0; number = find_next(p, s, number)) {
         const struct kv_operation *write = operation_at(p, number);
-        if (holds_for_operation(p->simulator->cluster, s, write, read != NULL ? read : write))
+        if (holds_for_operation(p->simulator->cluster, s, write, read != nullptr ? read : write))
             return write;
     }
     return operation_at(p, last);
@@ -255,12 +255,12 @@ static const struct kv_operation *choose_write(const struct player *p, const str
 
 bool kv_commands_holds(const struct player *p, const struct statement *s, struct text *is) {
     if (s->form == FORM_APPLIED || s->form == FORM_CONVERGED) return have_copies(p, s, is);
-    const struct kv_operation *read = s->value != 0 ? find_operation(p, s->value) : NULL;
+    const struct kv_operation *read = s->value != 0 ? find_operation(p, s->value) : nullptr;
     const struct kv_operation *write = choose_write(p, s, read), *o = s->value != 0 ? read : write;
-    if (is != NULL && o == NULL) text_add(is, "no recent request has that name");
-    if (o == NULL) return false;
+    if (is != nullptr && o == nullptr) text_add(is, "no recent request has that name");
+    if (o == nullptr) return false;
     const bool holds = holds_for_operation(p->simulator->cluster, s, write, o);
-    if (is != NULL && s->form == FORM_APPLIED_HAS) describe_copy(s, o, s->node, holds, is);
-    else if (is != NULL) kv_add_operation(is, o);
+    if (is != nullptr && s->form == FORM_APPLIED_HAS) describe_copy(s, o, s->node, holds, is);
+    else if (is != nullptr) kv_add_operation(is, o);
     return holds;
 }

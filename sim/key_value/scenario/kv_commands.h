@@ -27,7 +27,7 @@ bool kv_commands_needs_polls(const struct cluster *c, const struct statement *s)
 bool kv_commands_poll(struct player *p, const struct statement *s);
 /* True if the request exists. A line that denies a copy also needs a recent answer of the node. */
 bool kv_commands_has_subject(const struct player *p, const struct statement *s);
-/* Ignores `not`, apart from the proposals that count. `is` gets the present state, unless it is NULL. */
+/* Ignores `not`, apart from the proposals that count. `is` gets the present state, unless it is nullptr. */
 bool kv_commands_holds(const struct player *p, const struct statement *s, struct text *is);
 
 #endif

@@ -44,15 +44,15 @@ const char *kv_statement_missing(const struct scenario *scenario, const struct s
         if (s->form == FORM_APPLIED_NONE || s->form == FORM_REPLY || s->form == FORM_REPLY_READ)
             return "the host's state machine";
     }
-    if (!statement_has(s, TRAIT_KV_REQUEST | TRAIT_KV_CONDITION)) return NULL;
+    if (!statement_has(s, TRAIT_KV_REQUEST | TRAIT_KV_CONDITION)) return nullptr;
     if (!node_has_kv(impl, KV_PUT)) return "a key-value store";
     if (s->form == FORM_KV_WATCHED && !node_has_kv(impl, KV_WATCH)) return names[KV_WATCH];
-    if (!statement_has(s, TRAIT_KV_REQUEST)) return NULL;
+    if (!statement_has(s, TRAIT_KV_REQUEST)) return nullptr;
     if (is_of_member(s))
-        return node_facts(impl)->replaces_members ? NULL : "the operations leave and join";
+        return node_facts(impl)->replaces_members ? nullptr : "the operations leave and join";
     const struct kv_request r = kv_statement_request(scenario, s);
-    if (r.type == KV_CALL) return node_has_call(impl, r.name) ? NULL : "the operation of a `call`";
-    return node_has_kv(impl, r.type) ? NULL : names[r.type];
+    if (r.type == KV_CALL) return node_has_call(impl, r.name) ? nullptr : "the operation of a `call`";
+    return node_has_kv(impl, r.type) ? nullptr : names[r.type];
 }
 
 static bool has_reported(const struct kv_history *h, const struct statement *s, struct text *is) {
@@ -61,31 +61,31 @@ static bool has_reported(const struct kv_history *h, const struct statement *s, 
     while (id != 0 && (kv_at(h, id)->type != KV_EVENT || kv_at(h, id)->value != s->stored))
         id = kv_at(h, id)->previous;
     const kv_id shown = id != 0 ? id : watch.last_report != 0 ? watch.last_report : watch.watch;
-    if (is != NULL && shown != 0) kv_add_operation(is, kv_at(h, shown));
-    if (is != NULL && shown == 0) text_add(is, "there is no watch w%u", s->watch);
+    if (is != nullptr && shown != 0) kv_add_operation(is, kv_at(h, shown));
+    if (is != nullptr && shown == 0) text_add(is, "there is no watch w%u", s->watch);
     return id != 0;
 }
 
-/* Returns NULL if the node has had no request for the key. */
+/* Returns nullptr if the node has had no request for the key. */
 static const struct kv_operation *last_request(const struct kv_history *h, uint32_t key,
                                                node_id id) {
     FOR_EACH_OF_KEY (request, h, key)
         if (kv_at(h, request)->node == id) return kv_at(h, request);
-    return NULL;
+    return nullptr;
 }
 
 bool kv_statement_has_subject(const struct kv_history *h, const struct statement *s, node_id id) {
     if (s->form == FORM_KV_WATCHED) return kv_names(h, s->watch).watch != 0;
-    return last_request(h, s->key, id) != NULL;
+    return last_request(h, s->key, id) != nullptr;
 }
 
 bool kv_statement_holds(const struct kv_history *h, const struct statement *s, node_id id,
                         struct text *is) {
     if (s->form == FORM_KV_WATCHED) return has_reported(h, s, is);
     const struct kv_operation *o = last_request(h, s->key, id);
-    if (is != NULL && o == NULL) text_add(is, "n%u has had no request for k%u", id, s->key);
-    if (o == NULL) return false;
-    if (is != NULL) kv_add_operation(is, o);
+    if (is != nullptr && o == nullptr) text_add(is, "n%u has had no request for k%u", id, s->key);
+    if (o == nullptr) return false;
+    if (is != nullptr) kv_add_operation(is, o);
     if (s->form == FORM_KV_RESULT) return o->result + 1 == s->word;
     return kv_is_read(o->type) && o->result == KV_OK && o->value == s->stored;
 }

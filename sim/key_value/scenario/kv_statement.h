@@ -10,10 +10,10 @@
 struct kv_request kv_statement_request(const struct scenario *scenario, const struct statement *s);
 /* Keeps the clients of a workload away from the keys, values and watches of the scenario. */
 void kv_statement_reserve(const struct scenario *scenario, struct cluster *c);
-/* Returns what the node lacks for the statement, or NULL. */
+/* Returns what the node lacks for the statement, or nullptr. */
 const char *kv_statement_missing(const struct scenario *scenario, const struct statement *s,
                                  const struct node_impl *impl);
-/* `is` gets the present state, unless it is NULL. REQUIRES: TRAIT_KV_CONDITION. */
+/* `is` gets the present state, unless it is nullptr. REQUIRES: TRAIT_KV_CONDITION. */
 bool kv_statement_holds(const struct kv_history *h, const struct statement *s, node_id id,
                         struct text *is);
 /* True if the request or the watch of that condition exists. */

@@ -24,7 +24,7 @@ static inline int int_result(long result) { return (int)long_result(result); }
 
 static inline void *null_result(int error) {
     errno = -error;
-    return NULL;
+    return nullptr;
 }
 
 /* The check of a fortified call (_FORTIFY_SOURCE), which knows the size of its buffer. */

@@ -84,7 +84,7 @@ FORWARDED(FORWARD, FORWARD_RESULT)
 
 static void panic(struct host *host, const char *kind, const char *text) {
     (void)host;
-    kernel_panic(kind != NULL ? kind : "", text != NULL ? text : "");
+    kernel_panic(kind != nullptr ? kind : "", text != nullptr ? text : "");
 }
 
 /* ---- timers ---- */
@@ -115,14 +115,14 @@ static struct pending_sync {
 } *pending, **pending_end = &pending;
 
 bool proxy_has_delay(void) {
-    if (pending != NULL) return true;
-    for (const struct thread *t = scheduler_oldest; t != NULL; t = t->newer)
+    if (pending != nullptr) return true;
+    for (const struct thread *t = scheduler_oldest; t != nullptr; t = t->newer)
         if (t->state == THREAD_WAITING && t->wait.reason == WAIT_STALL) return true;
     return false;
 }
 
 static void add_pending(struct pending_sync *sync) {
-    assert(*pending_end == NULL);
+    assert(*pending_end == nullptr);
     *pending_end = sync;
     pending_end = &sync->next;
 }
@@ -142,7 +142,7 @@ static int await_sync(int result) {
     struct pending_sync sync = {.token = last_token, .is_awaited = true};
     if (note_result(result) != 0) return result;
     add_pending(&sync);
-    scheduler_wait((struct wait){WAIT_SYNC, &sync, DEADLINE_NEVER, NULL});
+    scheduler_wait((struct wait){WAIT_SYNC, &sync, DEADLINE_NEVER, nullptr});
     return 0;
 }
 
@@ -185,7 +185,7 @@ static int sync_pages_async(struct host *host, int file, uint64_t start, uint64_
 
 bool proxy_complete_syncs(uint64_t token, uint64_t *node_token) {
     bool has_node_token = false;
-    while (pending != NULL && pending->token <= token) {
+    while (pending != nullptr && pending->token <= token) {
         struct pending_sync *sync = pending;
         pending = sync->next;
         if (sync->is_awaited) {
@@ -196,7 +196,7 @@ bool proxy_complete_syncs(uint64_t token, uint64_t *node_token) {
             free(sync);
         }
     }
-    if (pending == NULL) pending_end = &pending;
+    if (pending == nullptr) pending_end = &pending;
     return has_node_token;
 }
 

@@ -49,7 +49,7 @@ static long enter_kernel(long number, long a, long b, long c, long d, long e, lo
 #endif
 
 long real_call(long number, long a, long b, long c, long d, long e, long f) {
-    const bool was_on = kernel_hooks.trap_calls != NULL && kernel_hooks.trap_calls(false);
+    const bool was_on = kernel_hooks.trap_calls != nullptr && kernel_hooks.trap_calls(false);
     const long result = enter_kernel(number, a, b, c, d, e, f);
     if (was_on) kernel_hooks.trap_calls(true);
     return result;

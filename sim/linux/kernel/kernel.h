@@ -19,7 +19,7 @@
 #define REPLACES_ALSO(name, alias)                                                                 \
     __asm__(".globl " #alias "\n.type " #alias ", %function\n.set " #alias ", " #name)
 
-/* The files, clocks and log of the current process; NULL while the constructors of the libraries
+/* The files, clocks and log of the current process; nullptr while the constructors of the libraries
  * run. Its sync() and sync_directory() block the calling thread, and let others run. */
 extern struct host *kernel_host;
 /* If false, kernel_host->log() drops its lines. */
@@ -28,8 +28,8 @@ extern bool kernel_is_tracing;
 #define KERNEL_FULL_HEAP "heap limit" /* The kind of that finding. */
 
 /* These end the process with a finding. */
-_Noreturn void kernel_panic(const char *kind, const char *message);
-_Noreturn void kernel_unsupported(const char *call, const char *advice);
+[[noreturn]] void kernel_panic(const char *kind, const char *message);
+[[noreturn]] void kernel_unsupported(const char *call, const char *advice);
 /* Makes later findings name a limit of raftsim at which a call fails. Returns the negated errno. */
 int kernel_fail_at_limit(int error, const char *limit);
 

@@ -2,7 +2,6 @@
 #ifndef KERNEL_HOOKS_H
 #define KERNEL_HOOKS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -19,7 +18,7 @@ struct block_hooks {
 };
 
 struct kernel_hooks {
-    /* These end the process, and do not return. `advice` is NULL for a call that is not simulated at all. */
+    /* These end the process, and do not return. `advice` is nullptr for a call that is not simulated at all. */
     void (*panic)(const char *kind, const char *message, bool is_deadlock);
     void (*unsupported)(const char *call, const char *advice);
     void (*shortage)(const char *purpose); /* The real machine lacks memory. */
@@ -29,10 +28,10 @@ struct kernel_hooks {
     long (*kill)(int process, int signal); /* An error is a negated errno. */
     void (*note_limit)(const char *limit);
 
-    void *(*try_allocate)(size_t size); /* This is malloc(), but a full heap gives NULL. */
+    void *(*try_allocate)(size_t size); /* This is malloc(), but a full heap gives nullptr. */
     const char *full_heap;              /* The message for that case. */
     char *(*stack)(uint32_t index);     /* The lowest address of THREADED_STACK_SIZE bytes. */
-    /* The zeroed pages for mmap(). Without free addresses, the first two return NULL. */
+    /* The zeroed pages for mmap(). Without free addresses, the first two return nullptr. */
     void *(*take_pages)(size_t size);
     void *(*take_pages_at)(void *at, size_t size);
     const char *mappings_limit; /* The text that note_limit() gets if no address is free. */
@@ -53,13 +52,13 @@ struct kernel_hooks {
     uint32_t (*prolong_poll)(
         void); /* The current thread polls, and sleeps so many microseconds longer. */
 
-    /* The others may be NULL. They serve a C library whose threads share one real thread. */
+    /* The others may be nullptr. They serve a C library whose threads share one real thread. */
     bool (*has_failed)(void);
     void (*begin_thread)(void), (*end_thread)(void); /* The thread calls these itself. */
     void (*enter_thread)(struct thread *), (*leave_thread)(struct thread *);
     void (*enter_host)(void), (*leave_host)(void); /* raftsim's own code runs between these. */
     bool (*trap_calls)(bool is_on); /* Traps real system calls, and returns the previous state. */
-    const char *(*function_of)(struct thread *); /* The innermost one, or NULL. */
+    const char *(*function_of)(struct thread *); /* The innermost one, or nullptr. */
     void (*log_stall)(uint64_t duration_us);
     void (*note_switches)(uint64_t switches, uint64_t locks);   /* The totals after an event. */
     void (*note_early_clock)(void), (*note_early_random)(void); /* There is no kernel_host yet. */
@@ -69,12 +68,12 @@ struct kernel_hooks {
 
 extern const struct kernel_hooks kernel_hooks;
 
-/* Returns NULL if the files show no holes, and the disk no use. */
+/* Returns nullptr if the files show no holes, and the disk no use. */
 static inline const struct block_hooks *kernel_blocks(void) {
-    return kernel_hooks.blocks != NULL ? kernel_hooks.blocks() : NULL;
+    return kernel_hooks.blocks != nullptr ? kernel_hooks.blocks() : nullptr;
 }
 
 #define CALL_HOOK(name, arguments)                                                                 \
-    (kernel_hooks.name != NULL ? kernel_hooks.name arguments : (void)0)
+    (kernel_hooks.name != nullptr ? kernel_hooks.name arguments : (void)0)
 
 #endif

@@ -19,7 +19,7 @@ void random_start(uint64_t seed) {
 uint64_t random_for(uint64_t subject) { return random_step(&(uint64_t){kernel_seed + subject}); }
 
 static uint64_t next(void) {
-    if (kernel_host == NULL) CALL_HOOK(note_early_random, ());
+    if (kernel_host == nullptr) CALL_HOOK(note_early_random, ());
     return random_step(scheduler_is_quiet() ? &quiet_state : &state);
 }
 

@@ -38,7 +38,7 @@
 enum { SIGNAL_ACTION_SIZE = 32, SIGNAL_MASK_SIZE = 8 };
 
 static long report_no_signal_stack(stack_t *out) {
-    if (out != NULL) *out = (stack_t){.ss_flags = SS_DISABLE};
+    if (out != nullptr) *out = (stack_t){.ss_flags = SS_DISABLE};
     return 0;
 }
 
@@ -66,13 +66,13 @@ const char *system_call_name(long number) {
     } names[] = {SYSTEM_CALL_NAMES};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
         if (names[i].number == number) return names[i].name;
-    return NULL;
+    return nullptr;
 }
 
 long system_call_refuse(long number) {
     char name[40];
     snprintf(name, sizeof name, "system call %ld", number);
-    kernel_unsupported(system_call_name(number) != NULL ? system_call_name(number) : name, NULL);
+    kernel_unsupported(system_call_name(number) != nullptr ? system_call_name(number) : name, nullptr);
 }
 
 /* Every function that a row calls must be one that the kernel replaces. That of the C library would make the same

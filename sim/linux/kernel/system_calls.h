@@ -41,12 +41,12 @@ union argument {
 static inline long from_libc(long result) { return result == -1 ? -errno : result; }
 
 static inline long zeros(void *out, size_t size) {
-    if (out != NULL) memset(out, 0, size);
+    if (out != nullptr) memset(out, 0, size);
     return 0;
 }
 
 long system_call_serve(long number, const union argument a[6]);
 long system_call_refuse(long number);      /* It does not return. */
-const char *system_call_name(long number); /* NULL: there is no such call. */
+const char *system_call_name(long number); /* nullptr: there is no such call. */
 
 #endif

@@ -30,9 +30,9 @@ REPLACES int thrd_create(thrd_t *out, thrd_start_t start, void *argument) {
 }
 
 REPLACES int thrd_join(thrd_t thread, int *out) {
-    void *result = NULL;
+    void *result = nullptr;
     const int error = pthread_join(thread, &result);
-    if (out != NULL) *out = (int)(intptr_t)result;
+    if (out != nullptr) *out = (int)(intptr_t)result;
     return result_of(error);
 }
 
@@ -63,7 +63,7 @@ REPLACES int mtx_timedlock(mtx_t *mutex, const struct timespec *time) {
 
 static pthread_cond_t *condition_of(cnd_t *condition) { return (pthread_cond_t *)condition; }
 
-REPLACES int cnd_init(cnd_t *c) { return result_of(pthread_cond_init(condition_of(c), NULL)); }
+REPLACES int cnd_init(cnd_t *c) { return result_of(pthread_cond_init(condition_of(c), nullptr)); }
 REPLACES void cnd_destroy(cnd_t *c) { pthread_cond_destroy(condition_of(c)); }
 REPLACES int cnd_signal(cnd_t *c) { return result_of(pthread_cond_signal(condition_of(c))); }
 REPLACES int cnd_broadcast(cnd_t *c) { return result_of(pthread_cond_broadcast(condition_of(c))); }

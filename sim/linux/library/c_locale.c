@@ -12,7 +12,7 @@
 static char plain_name[] = "C", utf8_name[] = "C.UTF-8";
 
 /* These are the only locales, and all processes have them at the same addresses. That matters because
- * the real thread keeps the locale of the last simulated one. `utf8` is NULL if the machine lacks it. */
+ * the real thread keeps the locale of the last simulated one. `utf8` is nullptr if the machine lacks it. */
 static locale_t plain, utf8;
 static char *(*real_setlocale)(int category, const char *name);
 
@@ -21,9 +21,9 @@ static void load_locales(void) {
     locale_t (*real_newlocale)(int categories, const char *name, locale_t base);
     *(void **)&real_newlocale = dlsym(RTLD_NEXT, "newlocale");
     *(void **)&real_setlocale = dlsym(RTLD_NEXT, "setlocale");
-    plain = real_newlocale(LC_ALL_MASK, plain_name, NULL);
-    if (real_setlocale(LC_CTYPE, utf8_name) == NULL) return;
-    utf8 = real_newlocale(LC_CTYPE_MASK, utf8_name, NULL);
+    plain = real_newlocale(LC_ALL_MASK, plain_name, nullptr);
+    if (real_setlocale(LC_CTYPE, utf8_name) == nullptr) return;
+    utf8 = real_newlocale(LC_CTYPE_MASK, utf8_name, nullptr);
     mbrlen("a", 1, &(mbstate_t){0});
     real_setlocale(LC_CTYPE, plain_name);
 }
@@ -34,25 +34,25 @@ __attribute__((constructor)) static void prepare_locales(void) {
 
 static bool names_utf8(const char *name) {
     const char *dot = strrchr(name, '.');
-    return dot != NULL && (strcasecmp(dot, ".UTF-8") == 0 || strcasecmp(dot, ".utf8") == 0);
+    return dot != nullptr && (strcasecmp(dot, ".UTF-8") == 0 || strcasecmp(dot, ".utf8") == 0);
 }
 
 static bool is_globally_utf8(void) {
-    return strcmp(real_setlocale(LC_CTYPE, NULL), plain_name) != 0;
+    return strcmp(real_setlocale(LC_CTYPE, nullptr), plain_name) != 0;
 }
 
 REPLACES char *setlocale(int category, const char *name) {
     if (category != LC_ALL && category != LC_CTYPE) return plain_name;
-    if (name != NULL && names_utf8(name) && utf8 == NULL) return null_result(-ENOENT);
-    if (name != NULL) real_setlocale(LC_CTYPE, names_utf8(name) ? utf8_name : plain_name);
+    if (name != nullptr && names_utf8(name) && utf8 == nullptr) return null_result(-ENOENT);
+    if (name != nullptr) real_setlocale(LC_CTYPE, names_utf8(name) ? utf8_name : plain_name);
     return is_globally_utf8() ? utf8_name : plain_name;
 }
 
 /* libstdc++ passes the bit of LC_ALL instead of LC_ALL_MASK. */
 REPLACES locale_t newlocale(int categories, const char *name, locale_t base) {
-    if (!(categories & (LC_CTYPE_MASK | 1 << LC_ALL))) return base != NULL ? base : plain;
+    if (!(categories & (LC_CTYPE_MASK | 1 << LC_ALL))) return base != nullptr ? base : plain;
     if (!names_utf8(name)) return plain;
-    return utf8 != NULL ? utf8 : null_result(-ENOENT);
+    return utf8 != nullptr ? utf8 : null_result(-ENOENT);
 }
 REPLACES_ALSO(newlocale, __newlocale);
 

@@ -26,7 +26,7 @@ void coverage_scan(void) {
     for (const struct runtime_object *o = runtime_objects;
          o < runtime_objects + runtime_object_count; o++)
         if (!o->is_runtime && memmem(runtime_object_table(o, DT_STRTAB),
-                                     runtime_object_value(o, DT_STRSZ), name, sizeof name) != NULL)
+                                     runtime_object_value(o, DT_STRSZ), name, sizeof name) != nullptr)
             coverage_counts_blocks = true;
 }
 
@@ -46,13 +46,13 @@ REPLACES const char *__ubsan_default_options(void) {
 
 REPLACES void __sanitizer_cov_8bit_counters_init(char *begin, char *end);
 REPLACES void __sanitizer_cov_8bit_counters_init(char *begin, char *end) {
-    if (memory_current != NULL) return; /* A process repeats the constructors. */
+    if (memory_current != nullptr) return; /* A process repeats the constructors. */
     image_exclude(begin, (size_t)(end - begin));
-    if (runtime_services->add_counters != NULL) runtime_services->add_counters(begin, end);
+    if (runtime_services->add_counters != nullptr) runtime_services->add_counters(begin, end);
 }
 
 REPLACES void __sanitizer_cov_pcs_init(const uintptr_t *begin, const uintptr_t *end);
 REPLACES void __sanitizer_cov_pcs_init(const uintptr_t *begin, const uintptr_t *end) {
-    if (memory_current != NULL) return;
-    if (runtime_services->add_counted_code != NULL) runtime_services->add_counted_code(begin, end);
+    if (memory_current != nullptr) return;
+    if (runtime_services->add_counted_code != nullptr) runtime_services->add_counted_code(begin, end);
 }

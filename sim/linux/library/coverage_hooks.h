@@ -2,8 +2,6 @@
 #ifndef COVERAGE_HOOKS_H
 #define COVERAGE_HOOKS_H
 
-#include <stdbool.h>
-
 #include "runtime_objects.h"
 
 /* True if a library was compiled with -fsanitize-coverage=trace-pc. Any branch on config.is_tracing

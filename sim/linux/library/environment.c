@@ -20,7 +20,7 @@ static bool is_withheld(const char *variable) {
 __attribute__((constructor(101))) static void replace_environment(void) {
     static char zone[] = "TZ=UTC0", temporary[] = "TMPDIR=/" PATH_TEMPORARY;
     size_t count = 0, kept = 0;
-    while (environ != NULL && environ[count] != NULL) count++;
+    while (environ != nullptr && environ[count] != nullptr) count++;
     char **variables = (char **)kernel_map_shared(0, (count + 3) * sizeof *variables);
     variables[kept++] = zone;
     variables[kept++] = temporary;

@@ -3,8 +3,6 @@
 #ifndef HARMLESS_FUNCTIONS_H
 #define HARMLESS_FUNCTIONS_H
 
-#include <stdbool.h>
-
 bool harmless_includes(const char *symbol);
 
 #endif

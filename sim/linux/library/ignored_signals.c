@@ -8,7 +8,7 @@
 
 REPLACES int sigaction(int number, const struct sigaction *action, struct sigaction *previous) {
     (void)number, (void)action;
-    if (previous != NULL) *previous = (struct sigaction){.sa_handler = SIG_DFL};
+    if (previous != nullptr) *previous = (struct sigaction){.sa_handler = SIG_DFL};
     return 0;
 }
 
@@ -20,13 +20,13 @@ REPLACES_ALSO(signal, __sysv_signal);
 
 REPLACES int sigprocmask(int how, const sigset_t *mask, sigset_t *previous) {
     (void)how, (void)mask;
-    return previous != NULL ? sigemptyset(previous) : 0;
+    return previous != nullptr ? sigemptyset(previous) : 0;
 }
 REPLACES_ALSO(sigprocmask, pthread_sigmask);
 
 REPLACES int sigaltstack(const stack_t *stack, stack_t *previous) {
     (void)stack;
-    if (previous != NULL) *previous = (stack_t){.ss_flags = SS_DISABLE};
+    if (previous != nullptr) *previous = (stack_t){.ss_flags = SS_DISABLE};
     return 0;
 }
 

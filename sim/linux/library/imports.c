@@ -19,7 +19,7 @@
 static bool is_among(const char *name, const char *list) {
     char word[64];
     snprintf(word, sizeof word, " %s ", name);
-    return strstr(list, word) != NULL;
+    return strstr(list, word) != nullptr;
 }
 
 const char *imports_advice(const char *name) {
@@ -71,9 +71,9 @@ extern __attribute__((visibility("hidden"))) const char imports_stubs[STUB_COUNT
 static const char **stub_names;
 static size_t stub_count;
 
-_Noreturn void imports_stub_called(unsigned number);
+[[noreturn]] void imports_stub_called(unsigned number);
 __attribute__((used)) void imports_stub_called(unsigned number) {
-    kernel_unsupported(stub_names[number], NULL);
+    kernel_unsupported(stub_names[number], nullptr);
 }
 
 static uintptr_t stub_for(const char *name) {
@@ -90,7 +90,7 @@ static uintptr_t stub_for(const char *name) {
 static bool is_allowed(const char *name, uintptr_t address) {
     if (address == 0) return true; /* A weak import that nothing defines. */
     const struct runtime_object *object = runtime_object_at(address);
-    return (object != NULL && !object->is_libc) || harmless_includes(name);
+    return (object != nullptr && !object->is_libc) || harmless_includes(name);
 }
 
 /* Programs use dlsym() to ask whether the C library has a function, so one that is not allowed is
@@ -98,8 +98,8 @@ static bool is_allowed(const char *name, uintptr_t address) {
 static void *checked_dlsym(void *handle, const char *name) {
     (void)handle; /* Without dlopen(), it is RTLD_DEFAULT or RTLD_NEXT. */
     void *address = dlsym(RTLD_DEFAULT, name);
-    while (dlerror() != NULL) continue; /* This frees a message that all nodes would share. */
-    return strcmp(name, "dlsym") != 0 && is_allowed(name, (uintptr_t)address) ? address : NULL;
+    while (dlerror() != nullptr) continue; /* This frees a message that all nodes would share. */
+    return strcmp(name, "dlsym") != 0 && is_allowed(name, (uintptr_t)address) ? address : nullptr;
 }
 
 static void check_relocations(const struct runtime_object *object, ElfW(Sxword) table_tag,
@@ -124,7 +124,7 @@ static void check_relocations(const struct runtime_object *object, ElfW(Sxword) 
 static void protect_relocated(const struct runtime_object *object, int protection) {
     const uintptr_t page_mask = ~(uintptr_t)(getauxval(AT_PAGESZ) - 1);
     const ElfW(Phdr) *s = runtime_object_segment(object, PT_GNU_RELRO);
-    if (s == NULL) return;
+    if (s == nullptr) return;
     const uintptr_t start = (object->base + s->p_vaddr) & page_mask;
     const uintptr_t end = (object->base + s->p_vaddr + s->p_memsz) & page_mask;
     if (REAL(mprotect, start, end - start, protection) < 0)
@@ -152,7 +152,7 @@ __attribute__((constructor)) static void reserve_names(void) {
  * library's constructors. All libraries are bound by then, so constructors are checked, too. The first
  * calls precede the runtime's own constructors. */
 REPLACES_UNDECLARED(void, __gmon_start__, (void)) {
-    if (stub_names == NULL || memory_current != NULL) return;
+    if (stub_names == nullptr || memory_current != nullptr) return;
     imports_check();
     constructors_announce((uintptr_t)__builtin_return_address(0));
     inline_calls_trap(true);

@@ -64,9 +64,9 @@ static long serve_libc(long number, const long a[6]) {
 /* The address of the call decides, and not the stack, because a coroutine has a stack of its own. The
  * kernel has saved all registers on that stack, so the thread can wait here like anywhere else. */
 void inline_calls_serve(const siginfo_t *info, void *context) {
-    if (memory_current == NULL) runtime_objects_scan(); /* A library may be loading. */
+    if (memory_current == nullptr) runtime_objects_scan(); /* A library may be loading. */
     const struct runtime_object *object = runtime_object_at((uintptr_t)info->si_call_addr);
-    if (object == NULL) return;
+    if (object == nullptr) return;
     if (info->si_arch != AUDIT_ARCH_X86_64)
         kernel_unsupported("int 0x80", "the system calls of 32-bit programs are not simulated");
     greg_t *r = ((ucontext_t *)context)->uc_mcontext.gregs;

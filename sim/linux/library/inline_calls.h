@@ -8,7 +8,7 @@
 /* The trap is on while a thread, a constructor or a destructor runs, except in calls of the host and
  * of real_call(). Returns the previous state. */
 static inline bool inline_calls_trap(bool is_on) {
-    if (runtime_services == NULL) return false;
+    if (runtime_services == nullptr) return false;
     const bool was_on = *runtime_services->traps_system_calls != 0;
     *runtime_services->traps_system_calls = (char)is_on;
     return was_on;

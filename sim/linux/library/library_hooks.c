@@ -27,19 +27,19 @@ static void unsupported(const char *call, const char *advice) {
     char kind[200], message[400];
     snprintf(kind, sizeof kind, "unsupported call: %s", call);
     snprintf(message, sizeof message, "%s; %s", kind,
-             advice != NULL ? advice : imports_advice(call));
+             advice != nullptr ? advice : imports_advice(call));
     threaded_panic(kind, message);
 }
 
 static void shortage(const char *purpose) {
-    if (runtime_services == NULL) __builtin_trap();
+    if (runtime_services == nullptr) __builtin_trap();
     runtime_services->shortage(purpose);
 }
 
 static long send_signal(int process, int signal) { return kill(process, signal) < 0 ? -errno : 0; }
 
 static void note_limit(const char *limit) {
-    if (memory_current == NULL) return; /* A constructor belongs to no run. */
+    if (memory_current == nullptr) return; /* A constructor belongs to no run. */
     scheduler_enter_host();
     runtime_services->note_limit(limit);
     scheduler_leave_host();

@@ -17,7 +17,7 @@ static int caller_id;
 /* ---- files ---- */
 
 static void enter_host(void) {
-    if (real == NULL)
+    if (real == nullptr)
         kernel_unsupported("files", "a state machine has files only with open() and applied()");
     scheduler_enter_host();
 }

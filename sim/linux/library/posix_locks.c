@@ -34,7 +34,7 @@ static int observe_lock(const int *writer, bool is_free, uint64_t deadline_us) {
 
 REPLACES int pthread_mutex_init(pthread_mutex_t *mutex, const pthread_mutexattr_t *attributes) {
     memset(mutex, 0, sizeof(pthread_mutex_t));
-    return attributes != NULL ? pthread_mutexattr_gettype(attributes, &mutex->__data.__kind) : 0;
+    return attributes != nullptr ? pthread_mutexattr_gettype(attributes, &mutex->__data.__kind) : 0;
 }
 
 REPLACES int pthread_mutex_destroy(pthread_mutex_t *mutex) {
@@ -73,7 +73,7 @@ REPLACES int pthread_mutex_trylock(pthread_mutex_t *mutex) {
 
 REPLACES int pthread_mutex_clocklock(pthread_mutex_t *mutex, clockid_t clock,
                                      const struct timespec *time) {
-    if (!clocks_is_valid_timeout(clock, NULL)) return EINVAL;
+    if (!clocks_is_valid_timeout(clock, nullptr)) return EINVAL;
     if (clocks_is_valid_timeout(clock, time))
         return lock_mutex(mutex, clocks_deadline_at(clock, time));
     return lock_mutex(mutex, DEADLINE_TRY) == 0 ? 0 : EINVAL; /* A free mutex needs no timeout. */

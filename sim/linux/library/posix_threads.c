@@ -17,7 +17,7 @@ static struct thread *thread_of(pthread_t handle) { return (struct thread *)hand
 REPLACES int pthread_create(pthread_t *out, const pthread_attr_t *attributes,
                             void *(*function)(void *), void *argument) {
     int detach_state = PTHREAD_CREATE_JOINABLE;
-    if (attributes != NULL) pthread_attr_getdetachstate(attributes, &detach_state);
+    if (attributes != nullptr) pthread_attr_getdetachstate(attributes, &detach_state);
     struct thread *thread = scheduler_spawn(function, argument, 0);
     thread->is_detached = detach_state == PTHREAD_CREATE_DETACHED;
     *out = (pthread_t)thread;
@@ -30,7 +30,7 @@ static int join_until(struct thread *thread, void **result, uint64_t deadline_us
     while (thread->state != THREAD_DONE)
         if (!clocks_wait((struct wait){WAIT_JOIN, thread, deadline_us, &thread->id}))
             return ETIMEDOUT;
-    if (result != NULL) *result = thread->result;
+    if (result != nullptr) *result = thread->result;
     free(thread);
     return 0;
 }
@@ -46,7 +46,7 @@ REPLACES int pthread_tryjoin_np(pthread_t handle, void **result) {
 
 REPLACES int pthread_clockjoin_np(pthread_t handle, void **result, clockid_t clock,
                                   const struct timespec *time) {
-    if (!clocks_is_valid_timeout(clock, NULL)) return EINVAL;
+    if (!clocks_is_valid_timeout(clock, nullptr)) return EINVAL;
     if (!clocks_is_valid_timeout(clock, time) && thread_of(handle)->state != THREAD_DONE)
         return EINVAL;
     return join_until(thread_of(handle), result, clocks_deadline_at(clock, time));
@@ -94,10 +94,10 @@ static _Unwind_Reason_Code stop_unwinding(int version, _Unwind_Action actions,
     __pthread_unwind_buf_t *buffer = scheduler_current->storage.cleanups;
     const bool is_at_end = (actions & _UA_END_OF_STACK) != 0;
     const bool is_at_buffer =
-        buffer != NULL && _Unwind_GetCFA(context) >= (uintptr_t)buffer->__pad[BUFFER_STACK];
+        buffer != nullptr && _Unwind_GetCFA(context) >= (uintptr_t)buffer->__pad[BUFFER_STACK];
     if (!is_at_end && !is_at_buffer) return _URC_NO_REASON;
     free(exception);
-    if (buffer == NULL) scheduler_exit(scheduler_current->result);
+    if (buffer == nullptr) scheduler_exit(scheduler_current->result);
     __pthread_unregister_cancel(buffer);
     _longjmp((struct __jmp_buf_tag *)(void *)buffer, 1);
 }
@@ -107,11 +107,11 @@ static void forbid_catching(_Unwind_Reason_Code reason, struct _Unwind_Exception
     threaded_panic("pthread_exit is caught", "a catch block ends the unwinding of pthread_exit()");
 }
 
-REPLACES _Noreturn void __pthread_unwind_next(void);
-REPLACES _Noreturn void __pthread_unwind_next(void) {
+[[noreturn]] REPLACES void __pthread_unwind_next(void);
+[[noreturn]] REPLACES void __pthread_unwind_next(void) {
     struct _Unwind_Exception *exception = calloc(1, sizeof *exception);
     exception->exception_cleanup = forbid_catching;
-    _Unwind_ForcedUnwind(exception, stop_unwinding, NULL);
+    _Unwind_ForcedUnwind(exception, stop_unwinding, nullptr);
     abort();
 }
 
@@ -149,7 +149,7 @@ REPLACES int pthread_getname_np(pthread_t handle, char *name, size_t size) {
 
 REPLACES int pthread_getattr_np(pthread_t handle, pthread_attr_t *attributes) {
     const struct thread *thread = thread_of(handle);
-    if (thread->stack == NULL) return ENOENT;
+    if (thread->stack == nullptr) return ENOENT;
     pthread_attr_init(attributes);
     if (thread->is_detached) pthread_attr_setdetachstate(attributes, PTHREAD_CREATE_DETACHED);
     return pthread_attr_setstack(attributes, thread->stack, THREADED_STACK_SIZE);
@@ -185,7 +185,7 @@ REPLACES_ALSO(sched_getcpu, pthread_testcancel);
 
 REPLACES int pthread_setcancelstate(int state, int *previous) {
     (void)state;
-    if (previous != NULL) *previous = PTHREAD_CANCEL_ENABLE; /* Also PTHREAD_CANCEL_DEFERRED. */
+    if (previous != nullptr) *previous = PTHREAD_CANCEL_ENABLE; /* Also PTHREAD_CANCEL_DEFERRED. */
     return 0;
 }
 REPLACES_ALSO(pthread_setcancelstate, pthread_setcanceltype);

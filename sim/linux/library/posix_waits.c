@@ -23,7 +23,7 @@ static clockid_t *clock_of(pthread_cond_t *condition) { return (clockid_t *)cond
 
 REPLACES int pthread_cond_init(pthread_cond_t *condition, const pthread_condattr_t *attributes) {
     *clock_of(condition) = CLOCK_REALTIME;
-    return attributes != NULL ? pthread_condattr_getclock(attributes, clock_of(condition)) : 0;
+    return attributes != nullptr ? pthread_condattr_getclock(attributes, clock_of(condition)) : 0;
 }
 
 static int wait_until(pthread_cond_t *condition, pthread_mutex_t *mutex, uint64_t deadline_us) {
@@ -31,7 +31,7 @@ static int wait_until(pthread_cond_t *condition, pthread_mutex_t *mutex, uint64_
     if (is_held && !clocks_has_passed(deadline_us) && scheduler_wakes_spuriously()) return 0;
     const int error = pthread_mutex_unlock(mutex);
     if (error != 0) return error;
-    const bool is_woken = clocks_wait((struct wait){WAIT_CONDITION, condition, deadline_us, NULL});
+    const bool is_woken = clocks_wait((struct wait){WAIT_CONDITION, condition, deadline_us, nullptr});
     pthread_mutex_lock(mutex);
     return is_woken ? 0 : ETIMEDOUT;
 }
@@ -85,7 +85,7 @@ REPLACES int sem_post(sem_t *semaphore) {
 static int take_until(sem_t *semaphore, uint64_t deadline_us, int error) {
     scheduler_lock_point();
     while (*value_of(semaphore) == 0) {
-        if (clocks_wait((struct wait){WAIT_SEMAPHORE, semaphore, deadline_us, NULL})) continue;
+        if (clocks_wait((struct wait){WAIT_SEMAPHORE, semaphore, deadline_us, nullptr})) continue;
         errno = error;
         return -1;
     }
@@ -125,7 +125,7 @@ REPLACES int pthread_barrier_wait(pthread_barrier_t *barrier) {
     struct barrier *b = (struct barrier *)barrier;
     scheduler_preemption_point();
     if (++b->arrived < b->count) {
-        scheduler_wait((struct wait){WAIT_BARRIER, barrier, DEADLINE_NEVER, NULL});
+        scheduler_wait((struct wait){WAIT_BARRIER, barrier, DEADLINE_NEVER, nullptr});
         return 0;
     }
     b->arrived = 0;

@@ -8,7 +8,7 @@
 #include "coverage_hooks.h"
 #include "linux/kernel/kernel.h"
 
-/* All workers share these. NULL if there was no memory for them. */
+/* All workers share these. nullptr if there was no memory for them. */
 static struct totals {
     _Atomic uint64_t switches, locks;
 } *totals;
@@ -23,7 +23,7 @@ void census_prepare(void) {
 
 /* A process reports only when its switches have doubled, so workers rarely compete for the totals. */
 void census_note(uint64_t switches, uint64_t locks) {
-    if (switches <= 2 * noted_switches || totals == NULL) return;
+    if (switches <= 2 * noted_switches || totals == nullptr) return;
     totals->switches += switches - noted_switches;
     totals->locks += locks - noted_locks;
     noted_switches = switches;
@@ -32,6 +32,6 @@ void census_note(uint64_t switches, uint64_t locks) {
 
 bool census_lacks_points(void) {
     enum { SWITCHES_MIN = 64, SWITCHES_PER_LOCK = 50 };
-    return !coverage_counts_blocks && totals != NULL && totals->switches >= SWITCHES_MIN &&
+    return !coverage_counts_blocks && totals != nullptr && totals->switches >= SWITCHES_MIN &&
            totals->locks * SWITCHES_PER_LOCK < totals->switches;
 }

@@ -2,7 +2,6 @@
 #ifndef PREEMPTION_CENSUS_H
 #define PREEMPTION_CENSUS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Call it before the program forks. */

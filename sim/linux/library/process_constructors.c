@@ -71,7 +71,7 @@ static void keep_globals(void) {
 /* What the runtime would set up on first use must exist already, or it would be undone. */
 void constructors_announce(uintptr_t address) {
     const struct runtime_object *object = runtime_object_at(address);
-    if (object == NULL || record->announced_count == RUNTIME_OBJECTS_MAX) return;
+    if (object == nullptr || record->announced_count == RUNTIME_OBJECTS_MAX) return;
     if (record->announced_count == 0) {
         failure_prepare();
         stacks_prepare();
@@ -87,11 +87,11 @@ static void warn(const char *action, const char *advice) {
     const char *caller = stacks_caller();
     snprintf(record->warning, sizeof record->warning,
              "a constructor (%.100s) has %s once for all nodes; if that seeds a generator, %s",
-             caller != NULL ? caller : "unnamed", action, advice);
+             caller != nullptr ? caller : "unnamed", action, advice);
 }
 
 void constructors_note_random(void) {
-    if (memory_current != NULL) return;
+    if (memory_current != nullptr) return;
     if (!record->has_drawn) warn("drawn random numbers", "seed it in start()");
     record->has_drawn = true;
 }
@@ -100,7 +100,7 @@ bool constructors_promise_repetition(void) { return record->has_promised = recor
 
 /* Many libraries note the time of their start, and must not become slower for that. */
 void constructors_note_clock(void) {
-    if (memory_current == NULL && record->warning[0] == 0)
+    if (memory_current == nullptr && record->warning[0] == 0)
         warn("read the clock", "use std::random_device or getrandom()");
 }
 
@@ -118,7 +118,7 @@ static bool are_all_announced(void) {
     return true;
 }
 
-/* Returns their number. `out` may be NULL. */
+/* Returns their number. `out` may be nullptr. */
 static size_t find_changes(struct span *out) {
     size_t count = 0;
     for (const struct span *s = record->segments; s < record->segments + record->segment_count; s++)
@@ -127,7 +127,7 @@ static size_t find_changes(struct span *out) {
             while (end < s->size && s->at[end] != s->before[end] && !image_excludes(s->at + end))
                 end++;
             if (end == begin) continue;
-            if (out != NULL)
+            if (out != nullptr)
                 out[count] = (struct span){s->at + begin, s->before + begin, end - begin};
             count++;
         }
@@ -141,14 +141,14 @@ void constructors_end(void) {
         threaded_panic("start files", "it draws random numbers and maps memory, so it must run for "
                                       "each node; link all libraries without -nostartfiles");
     if (!record->is_repeated) return;
-    record->changes = kernel_map_shared(0, (find_changes(NULL) + 1) * sizeof *record->changes);
+    record->changes = kernel_map_shared(0, (find_changes(nullptr) + 1) * sizeof *record->changes);
     record->change_count = find_changes(record->changes);
 }
 
 bool constructors_are_repeated(void) { return record->is_repeated; }
 
 const char *constructors_warning(void) {
-    return record->is_repeated || record->warning[0] == 0 ? NULL : record->warning;
+    return record->is_repeated || record->warning[0] == 0 ? nullptr : record->warning;
 }
 
 /* ---- in a process ---- */
@@ -161,7 +161,7 @@ void constructors_undo(void) {
 typedef void constructor(int argument_count, char **arguments, char **environment);
 
 static void *construct(void *unused) {
-    static char name[] = "raftsim", *arguments[] = {name, NULL};
+    static char name[] = "raftsim", *arguments[] = {name, nullptr};
     for (size_t n = 0; n < record->announced_count; n++) {
         const struct runtime_object *object = record->order[n];
         constructor *first = (constructor *)(object->base + runtime_object_value(object, DT_INIT));
@@ -177,5 +177,5 @@ static void *construct(void *unused) {
 /* Like the main thread of a real process, the observer never ends, so a global may keep pointing to
  * its thread-local variables. */
 void constructors_repeat(void) {
-    if (record->is_repeated) scheduler_observe(construct, NULL);
+    if (record->is_repeated) scheduler_observe(construct, nullptr);
 }

@@ -30,7 +30,7 @@ bool constructors_are_repeated(void);
 void constructors_undo(void);
 void constructors_repeat(void);
 
-/* A line for a liveness failure if the constructors may have given all nodes one seed, or NULL. */
+/* A line for a liveness failure if the constructors may have given all nodes one seed, or nullptr. */
 const char *constructors_warning(void);
 
 #endif

@@ -32,33 +32,33 @@ static struct report {
 static struct {
     bool has_occurred, is_written;
     enum failure_site site;
-    struct thread *thread; /* NULL: no thread has caused it. */
+    struct thread *thread; /* nullptr: no thread has caused it. */
 } failure;
 
 void failure_prepare(void) {
-    if (report == NULL) report = kernel_map_shared(0, sizeof *report);
+    if (report == nullptr) report = kernel_map_shared(0, sizeof *report);
 }
 
 void failure_note_swap(void) {
     report->ticks = 0;
-    report->writer = NULL;
+    report->writer = nullptr;
 }
 
 bool failure_has_occurred(void) { return failure.has_occurred; }
 
 static void record(enum failure_site site, const char *kind, const char *message) {
-    if (memory_current == NULL) {
+    if (memory_current == nullptr) {
         char reason[400];
         snprintf(reason, sizeof reason, "a constructor or destructor fails: %.*s",
                  (int)strcspn(message, "\n"), message);
-        if (runtime_services != NULL) runtime_services->refuse(reason);
+        if (runtime_services != nullptr) runtime_services->refuse(reason);
         __builtin_trap();
     }
     snprintf(report->kind, sizeof report->kind, "%s", kind);
     snprintf(report->message, sizeof report->message, "%s", message);
     failure.has_occurred = true;
     failure.site = site;
-    failure.thread = scheduler_is_in_thread() ? scheduler_current : NULL;
+    failure.thread = scheduler_is_in_thread() ? scheduler_current : nullptr;
 }
 
 /* Only a thread can be halted. */
@@ -75,28 +75,28 @@ void failure_report(enum failure_site site, const char *kind, const char *messag
 }
 
 void threaded_panic(const char *kind, const char *message) {
-    failure_raise(SITE_NONE, kind != NULL ? kind : "", message != NULL ? message : "");
+    failure_raise(SITE_NONE, kind != nullptr ? kind : "", message != nullptr ? message : "");
 }
 
 /* ---- the report ---- */
 
 static const char *site_name(void) {
     switch (failure.site) {
-    case SITE_NONE: return NULL;
+    case SITE_NONE: return nullptr;
     case SITE_INNERMOST: return stacks_innermost(failure.thread);
     case SITE_RECURSION: return stacks_recursive(failure.thread);
     case SITE_DEADLOCK: return stacks_deadlocked();
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct process_failure *simulated_process_failure(void) {
-    if (!failure.has_occurred) return NULL;
+    if (!failure.has_occurred) return nullptr;
     if (failure.is_written) return &report->failure;
     failure.is_written = true;
     const char *site = site_name();
     const size_t length = strlen(report->kind);
-    if (site != NULL) snprintf(report->kind + length, KIND_SIZE - length, " in %s", site);
+    if (site != nullptr) snprintf(report->kind + length, KIND_SIZE - length, " in %s", site);
     stacks_describe_failure(report->text, TEXT_SIZE, report->message, failure.thread);
     report->failure = (struct process_failure){report->kind, report->text};
     return &report->failure;
@@ -132,16 +132,16 @@ static const char *signal_name(int number) {
     case SIGILL: return "SIGILL";
     case SIGTRAP: return "SIGTRAP";
     case SIGABRT: return "SIGABRT";
-    default: return NULL;
+    default: return nullptr;
     }
 }
 
 void failure_on_signal(int number, const siginfo_t *info, void *context) {
     if (number == SIGSYS) inline_calls_serve(info, context);
-    if (memory_current == NULL) return;
+    if (memory_current == nullptr) return;
     if (number == THREADED_TICK_SIGNAL) on_tick(context);
     const char *name = signal_name(number);
-    if (name == NULL) return;
+    if (name == nullptr) return;
     scheduler_abandon_visit();
     if (failure.has_occurred && scheduler_is_in_thread()) scheduler_halt(); /* While unwinding. */
     if (!failure_interrupts_thread(context)) return;
@@ -181,7 +181,7 @@ void failure_note_error_output(const void *bytes, size_t size) {
     report->writer_switch_count = scheduler_switch_count();
 }
 
-_Noreturn static void end_process(const char *kind, const char *call) {
+[[noreturn]] static void end_process(const char *kind, const char *call) {
     char message[100 + ERROR_OUTPUT_SIZE];
     failure_prepare();
     snprintf(message, sizeof message, "a thread calls %s%s%s", call,
@@ -201,7 +201,7 @@ REPLACES_ALSO(exit, _exit);
 REPLACES_ALSO(exit, _Exit);
 REPLACES_ALSO(exit, quick_exit);
 
-REPLACES _Noreturn void __assert_fail(const char *expression, const char *file, unsigned line,
+[[noreturn]] REPLACES void __assert_fail(const char *expression, const char *file, unsigned line,
                                       const char *function) {
     char kind[KIND_SIZE / 2], message[400];
     (void)function;
@@ -210,8 +210,8 @@ REPLACES _Noreturn void __assert_fail(const char *expression, const char *file, 
     failure_raise(SITE_INNERMOST, kind, message);
 }
 
-REPLACES _Noreturn void __stack_chk_fail(void);
-REPLACES _Noreturn void __stack_chk_fail(void) {
+[[noreturn]] REPLACES void __stack_chk_fail(void);
+[[noreturn]] REPLACES void __stack_chk_fail(void) {
     failure_raise(SITE_INNERMOST, "stack smashing", "a buffer on the stack has overflowed");
 }
 

@@ -22,7 +22,7 @@ void failure_prepare(void); /* Before the image is frozen. */
 void failure_note_swap(void);
 
 /* Ends the current process from one of its threads, or refuses the library in a constructor. */
-_Noreturn void failure_raise(enum failure_site, const char *kind, const char *message);
+[[noreturn]] void failure_raise(enum failure_site, const char *kind, const char *message);
 /* The same, but it returns if the caller is the code that drives the process. */
 void failure_report(enum failure_site, const char *kind, const char *message);
 bool failure_has_occurred(void);

@@ -53,7 +53,7 @@ static struct {
 
 static void note_emergency_pool(void *block, size_t size) {
     enum { POOL_MIN = 70 << 10, POOL_MAX = 74 << 10 };
-    if (emergency_pool.block != NULL || size < POOL_MIN || size > POOL_MAX) return;
+    if (emergency_pool.block != nullptr || size < POOL_MIN || size > POOL_MAX) return;
     emergency_pool.block = block;
     emergency_pool.size = size;
 }
@@ -77,7 +77,7 @@ char *heap_begin_constructors(size_t *size) {
 void heap_end_constructors(bool are_repeated) {
     image_add(heaps[HEAP_MAIN].begin,
               are_repeated ? size_before_constructors : heaps[HEAP_MAIN].used);
-    if (emergency_pool.block != NULL && *emergency_pool.block == emergency_pool.size)
+    if (emergency_pool.block != nullptr && *emergency_pool.block == emergency_pool.size)
         image_exclude(emergency_pool.block, emergency_pool.size);
     memset(heaps, 0, sizeof heaps);
 }
@@ -111,21 +111,21 @@ static struct block_header *header_of(void *block) { return (struct block_header
 
 static struct block_header *extend(enum heap_id id, size_t size) {
     struct heap *heap = &heaps[id];
-    const size_t limit = memory_current != NULL ? THREADED_HEAP_SIZE : CONSTRUCTOR_HEAP_SIZE;
-    if (size > limit - heap->used) return NULL;
-    if (memory_current != NULL) memory_grow_heap(id, heap->used + size);
-    else if (heap->begin == NULL) heap->begin = kernel_map_shared(constructor_heap_hint, limit);
+    const size_t limit = memory_current != nullptr ? THREADED_HEAP_SIZE : CONSTRUCTOR_HEAP_SIZE;
+    if (size > limit - heap->used) return nullptr;
+    if (memory_current != nullptr) memory_grow_heap(id, heap->used + size);
+    else if (heap->begin == nullptr) heap->begin = kernel_map_shared(constructor_heap_hint, limit);
     heap->used += size;
     return (struct block_header *)(heap->begin + heap->used - size);
 }
 
 static void *try_allocate(size_t wanted, bool is_zeroed) {
-    if (wanted > THREADED_HEAP_SIZE) return NULL;
-    const enum heap_id id = scheduler_is_quiet() && memory_current != NULL ? HEAP_SIDE : HEAP_MAIN;
+    if (wanted > THREADED_HEAP_SIZE) return nullptr;
+    const enum heap_id id = scheduler_is_quiet() && memory_current != nullptr ? HEAP_SIDE : HEAP_MAIN;
     size_t size = wanted;
     const unsigned size_class = classify(&size);
     void *block = heaps[id].free_lists[size_class];
-    if (block != NULL) {
+    if (block != nullptr) {
         heaps[id].free_lists[size_class] = header_of(block)->next_free;
         header_of(block)->state = BLOCK_USED;
         header_of(block)->size = size;
@@ -133,13 +133,13 @@ static void *try_allocate(size_t wanted, bool is_zeroed) {
         return is_zeroed ? memset(block, 0, wanted) : block;
     }
     struct block_header *header = extend(id, sizeof *header + size);
-    if (header == NULL) return NULL;
+    if (header == nullptr) return nullptr;
     *header = (struct block_header){.state = BLOCK_USED,
                                     .size_class = (uint8_t)size_class,
-                                    .heap = memory_current != NULL ? (uint8_t)id : CONSTRUCTOR_HEAP,
+                                    .heap = memory_current != nullptr ? (uint8_t)id : CONSTRUCTOR_HEAP,
                                     .size = size};
     heaps[id].allocated += size;
-    if (memory_current == NULL) note_emergency_pool(header + 1, wanted);
+    if (memory_current == nullptr) note_emergency_pool(header + 1, wanted);
     return header + 1;
 }
 
@@ -152,16 +152,16 @@ enum { HUGE_USABLE = 256 << 20 };
 static struct block_header *huge;
 
 static void *allocate_huge(size_t size) {
-    if (size <= HUGE_USABLE || huge != NULL || memory_current == NULL) return NULL;
+    if (size <= HUGE_USABLE || huge != nullptr || memory_current == nullptr) return nullptr;
     huge = memory_take_pages(sizeof *huge + size);
-    if (huge == NULL) return NULL;
+    if (huge == nullptr) return nullptr;
     REAL(mprotect, (char *)huge + HUGE_USABLE, sizeof *huge + size - HUGE_USABLE, PROT_NONE);
     *huge = (struct block_header){.state = BLOCK_USED, .size = size};
     return huge + 1;
 }
 
 bool heap_is_in_huge_block(uintptr_t address) {
-    return huge != NULL && address - (uintptr_t)(huge + 1) < huge->size;
+    return huge != nullptr && address - (uintptr_t)(huge + 1) < huge->size;
 }
 
 /* Only a request that no real machine would grant fails as it would there. Otherwise the program
@@ -169,14 +169,14 @@ bool heap_is_in_huge_block(uintptr_t address) {
 static void *allocate(size_t size, bool is_zeroed) {
     const size_t impossible = (size_t)1 << 40;
     void *block = try_allocate(size, is_zeroed);
-    if (block == NULL && size < impossible) block = allocate_huge(size);
-    if (block != NULL) return block;
+    if (block == nullptr && size < impossible) block = allocate_huge(size);
+    if (block != nullptr) return block;
     if (size < impossible)
-        threaded_panic(heap_limit_kind, memory_current != NULL
+        threaded_panic(heap_limit_kind, memory_current != nullptr
                                             ? heap_limit_message
                                             : "the heap exceeds raftsim's limit of 64 MiB");
     errno = ENOMEM;
-    return NULL;
+    return nullptr;
 }
 
 /* ---- the functions of the C library ---- */
@@ -189,7 +189,7 @@ REPLACES void *calloc(size_t count, size_t size) {
 
 /* The scheduler frees the record of an ended thread outside any thread, where it cannot be halted. */
 static void refuse_free(const struct block_header *header) {
-    if (!scheduler_is_in_thread() && memory_current != NULL)
+    if (!scheduler_is_in_thread() && memory_current != nullptr)
         failure_report(SITE_NONE, "corrupt heap",
                        "a buffer overflow or a use after free has overwritten the "
                        "record of a thread");
@@ -211,7 +211,7 @@ static bool mark_free(struct block_header *header) {
  * buffers are. */
 REPLACES void free(void *block) {
     enum { FILLED_MAX = 4096 };
-    if (block == NULL) return;
+    if (block == nullptr) return;
     struct block_header *header = header_of(block);
     if (!mark_free(header)) return;
     memset(block, HEAP_FILL_BYTE, header->size < FILLED_MAX ? header->size : FILLED_MAX);
@@ -221,12 +221,12 @@ REPLACES void free(void *block) {
         if (!mark_free(header)) return;
     }
     if (header == huge) {
-        huge = NULL;
+        huge = nullptr;
         memory_release_pages(header, sizeof *header + header->size);
         return;
     }
     /* Using a constructor's block again would only enlarge what is swapped. */
-    if (header->heap == CONSTRUCTOR_HEAP && memory_current != NULL) return;
+    if (header->heap == CONSTRUCTOR_HEAP && memory_current != nullptr) return;
     struct heap *heap = &heaps[header->heap == HEAP_SIDE ? HEAP_SIDE : HEAP_MAIN];
     heap->allocated -= header->size;
     header->next_free = heap->free_lists[header->size_class];
@@ -236,17 +236,17 @@ REPLACES_ALSO(free, free_sized);
 REPLACES_ALSO(free, free_aligned_sized);
 
 REPLACES size_t malloc_usable_size(void *block) {
-    return block != NULL ? header_of(block)->size : 0;
+    return block != nullptr ? header_of(block)->size : 0;
 }
 
 REPLACES void *realloc(void *block, size_t size) {
-    if (block == NULL) return malloc(size);
+    if (block == nullptr) return malloc(size);
     if (header_of(block)->state != BLOCK_USED) refuse_free(header_of(block));
     const size_t old_size = malloc_usable_size(block);
     if (size > 0 && size <= old_size) return block;
-    void *moved = size > 0 ? malloc(size) : NULL;
-    if (moved != NULL) memcpy(moved, block, old_size);
-    if (moved != NULL || size == 0) free(block);
+    void *moved = size > 0 ? malloc(size) : nullptr;
+    if (moved != nullptr) memcpy(moved, block, old_size);
+    if (moved != nullptr || size == 0) free(block);
     return moved;
 }
 
@@ -254,10 +254,10 @@ REPLACES void *memalign(size_t alignment, size_t size) {
     if (alignment <= ALIGNMENT) return malloc(size);
     if ((alignment & (alignment - 1)) != 0) {
         errno = EINVAL;
-        return NULL;
+        return nullptr;
     }
     char *outer = malloc(size > SIZE_MAX - alignment ? SIZE_MAX : size + alignment);
-    if (outer == NULL) return NULL;
+    if (outer == nullptr) return nullptr;
     const size_t offset = alignment - (uintptr_t)outer % alignment;
     *header_of(outer + offset) =
         (struct block_header){.state = BLOCK_USED, .offset = (uint32_t)offset, .size = size};
@@ -268,7 +268,7 @@ REPLACES_ALSO(memalign, aligned_alloc);
 REPLACES int posix_memalign(void **out, size_t alignment, size_t size) {
     if (alignment < sizeof(void *) || (alignment & (alignment - 1)) != 0) return EINVAL;
     void *block = memalign(alignment, size);
-    if (block == NULL) return ENOMEM;
+    if (block == nullptr) return ENOMEM;
     *out = block;
     return 0;
 }

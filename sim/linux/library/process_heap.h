@@ -25,7 +25,7 @@ void heap_drop(void);
 /* The size of the blocks in use, without those of the side heap. */
 size_t heap_allocated_bytes(void);
 
-/* Like malloc(), but for the scheduler, which cannot panic: NULL if the heap is full. */
+/* Like malloc(), but for the scheduler, which cannot panic: nullptr if the heap is full. */
 void *heap_try_allocate(size_t size);
 /* The finding for that case. */
 extern const char heap_limit_kind[], heap_limit_message[];

@@ -36,7 +36,7 @@ enum block_state { BLOCK_COLD, BLOCK_ZERO /* Cold, and of full size. */, BLOCK_H
 
 struct image {
     struct image *next;
-    _Alignas(64) char bytes[]; /* Only the hot blocks are valid. */
+    alignas(64) char bytes[]; /* Only the hot blocks are valid. */
 };
 
 /* It belongs to no process. */
@@ -95,7 +95,7 @@ static void subtract(struct ranges *ranges, struct range hole) {
 static void exclude_constants(const struct runtime_object *object) {
     enum { RESERVED_ENTRIES = 3 };
     const ElfW(Phdr) *relro = runtime_object_segment(object, PT_GNU_RELRO);
-    if (relro != NULL) image_exclude((void *)(object->base + relro->p_vaddr), relro->p_memsz);
+    if (relro != nullptr) image_exclude((void *)(object->base + relro->p_vaddr), relro->p_memsz);
     const void *table = runtime_object_table(object, DT_PLTGOT);
     const size_t count = runtime_object_value(object, DT_PLTRELSZ) / sizeof(ElfW(Rela));
     if (count > 0) image_exclude(table, (RESERVED_ENTRIES + count) * sizeof(void *));
@@ -178,7 +178,7 @@ static void heat_changed_blocks(void) {
         const struct span *block = &layout->blocks.items[i];
         if (layout->states[i] == BLOCK_HOT || !has_changed(block)) continue;
         layout->states[i] = BLOCK_HOT;
-        for (struct image *image = layout->images; image != NULL; image = image->next)
+        for (struct image *image = layout->images; image != nullptr; image = image->next)
             memcpy(image->bytes + block->offset, layout->first_values + block->offset, block->size);
     }
     merge_blocks();
@@ -210,9 +210,9 @@ void image_swap(struct image *out, const struct image *in) {
     const struct spans *merged = layout->merged, *hot = &merged[BLOCK_HOT];
     if (!are_zero(&merged[BLOCK_ZERO]) || !are_unchanged(&merged[BLOCK_COLD]))
         heat_changed_blocks();
-    const char *values = in != NULL ? in->bytes : layout->first_values;
+    const char *values = in != nullptr ? in->bytes : layout->first_values;
     for (const struct span *s = hot->items; s < hot->items + hot->count; s++) {
-        if (out != NULL) memcpy(out->bytes + s->offset, s->at, s->size);
+        if (out != nullptr) memcpy(out->bytes + s->offset, s->at, s->size);
         memcpy(s->at, values + s->offset, s->size);
     }
 }

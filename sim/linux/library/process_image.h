@@ -18,7 +18,7 @@ void image_freeze(void);
 /* Room for the globals of one process. It is never freed. */
 struct image *image_new(void);
 
-/* Saves the globals in `out`, and replaces them by those of `in`. With NULL, they are dropped, or
+/* Saves the globals in `out`, and replaces them by those of `in`. With nullptr, they are dropped, or
  * get their first values. */
 void image_swap(struct image *out, const struct image *in);
 

@@ -84,7 +84,7 @@ void memory_clear_heap(enum heap_id heap, size_t size) {
  * each possible stack, so each new one halves the largest gap: it skips as many slots from the top as
  * the reversed bits of its index say. */
 static size_t stack_slot(uint32_t index) {
-    _Static_assert((THREADED_THREADS_MAX & (THREADED_THREADS_MAX - 1)) == 0, "a power of two");
+    static_assert((THREADED_THREADS_MAX & (THREADED_THREADS_MAX - 1)) == 0, "a power of two");
     size_t slot = index < THREADED_THREADS_MAX ? THREADED_THREADS_MAX : 0;
     for (size_t step = THREADED_THREADS_MAX / 2; index > 0; index /= 2, step /= 2)
         slot -= index % 2 * step;
@@ -120,7 +120,7 @@ static struct extent {
 
 static bool insert_extent(struct extent **at, uintptr_t begin, uintptr_t end) {
     struct extent *extent = malloc(sizeof *extent);
-    if (extent == NULL) return false;
+    if (extent == nullptr) return false;
     *extent = (struct extent){*at, begin, end};
     *at = extent;
     return true;
@@ -132,31 +132,31 @@ static bool insert_extent(struct extent **at, uintptr_t begin, uintptr_t end) {
 static void *take_for_constructor(size_t size) {
     if (constructors_promise_repetition()) return kernel_map_shared(0, size);
     void *pages = memalign(whole_pages(1), size);
-    return pages != NULL ? memset(pages, 0, size) : NULL;
+    return pages != nullptr ? memset(pages, 0, size) : nullptr;
 }
 
 void *memory_take_pages(size_t size) {
-    if (size == 0 || size > space_size - pages_offset) return NULL;
+    if (size == 0 || size > space_size - pages_offset) return nullptr;
     size = whole_pages(size);
-    if (memory_current == NULL) return take_for_constructor(size);
+    if (memory_current == nullptr) return take_for_constructor(size);
     uintptr_t begin = (uintptr_t)memory_current->base + pages_offset;
     struct extent **at = &extents;
-    for (; *at != NULL && (*at)->begin - begin < size; at = &(*at)->next) begin = (*at)->end;
-    if (begin + size > (uintptr_t)memory_current->base + space_size) return NULL;
-    if (!insert_extent(at, begin, begin + size)) return NULL;
+    for (; *at != nullptr && (*at)->begin - begin < size; at = &(*at)->next) begin = (*at)->end;
+    if (begin + size > (uintptr_t)memory_current->base + space_size) return nullptr;
+    if (!insert_extent(at, begin, begin + size)) return nullptr;
     map_at((char *)begin, size);
     return (void *)begin;
 }
 
 void *memory_take_pages_at(void *pages, size_t size) {
     const uintptr_t begin = (uintptr_t)pages;
-    if (memory_current == NULL) return NULL;
+    if (memory_current == nullptr) return nullptr;
     const uintptr_t offset = begin - (uintptr_t)memory_current->base;
-    if (offset < pages_offset || offset > space_size || size > space_size - offset) return NULL;
+    if (offset < pages_offset || offset > space_size || size > space_size - offset) return nullptr;
     struct extent **at = &extents;
-    while (*at != NULL && (*at)->end <= begin) at = &(*at)->next;
-    if (*at != NULL && (*at)->begin < begin + size) return NULL;
-    if (!insert_extent(at, begin, begin + size)) return NULL;
+    while (*at != nullptr && (*at)->end <= begin) at = &(*at)->next;
+    if (*at != nullptr && (*at)->begin < begin + size) return nullptr;
+    if (!insert_extent(at, begin, begin + size)) return nullptr;
     map_at(pages, size);
     return pages;
 }
@@ -175,7 +175,7 @@ void memory_zero_pages(void *pages, size_t size) {
 
 void memory_release_pages(void *pages, size_t size) {
     const uintptr_t begin = (uintptr_t)pages, end = begin + whole_pages(size);
-    for (struct extent **at = &extents, *e; (e = *at) != NULL && e->begin < end;) {
+    for (struct extent **at = &extents, *e; (e = *at) != nullptr && e->begin < end;) {
         if (e->end > end && insert_extent(&e->next, end, e->end)) e->end = end;
         if (e->end > begin) {
             const uintptr_t kept_end = e->begin > begin ? e->begin : begin;
@@ -193,6 +193,6 @@ void memory_release_pages(void *pages, size_t size) {
 
 /* The list is not followed, because a process that has crashed may have damaged it. */
 void memory_drop_pages(void) {
-    if (extents != NULL)
+    if (extents != nullptr)
         unmap((uintptr_t)memory_current->base + pages_offset, space_size - pages_offset);
 }

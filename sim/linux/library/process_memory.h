@@ -21,7 +21,7 @@ struct memory_space {
     uint32_t stack_count;
 };
 
-/* That of the current process; NULL while the constructors of the libraries run. */
+/* That of the current process; nullptr while the constructors of the libraries run. */
 extern struct memory_space *memory_current;
 
 /* Chooses the addresses of this runtime's spaces. Those of a node do not depend on whether a state
@@ -42,10 +42,10 @@ char *memory_stack(uint32_t index);
 /* True for an address in a stack of the current process, or in a gap between them. */
 bool memory_is_among_stacks(uintptr_t address);
 
-/* Returns zeroed pages, or NULL if the address space is full. Any part of them may be released. */
+/* Returns zeroed pages, or nullptr if the address space is full. Any part of them may be released. */
 void *memory_take_pages(size_t size);
 void memory_release_pages(void *at, size_t size);
-/* Like memory_take_pages(), but at this address; NULL if it is not available. */
+/* Like memory_take_pages(), but at this address; nullptr if it is not available. */
 void *memory_take_pages_at(void *at, size_t size);
 /* Zeroes whole pages that memory_take_pages() has returned. */
 void memory_zero_pages(void *at, size_t size);

@@ -25,7 +25,7 @@ static void prepare(const struct threaded_services *services) { runtime_services
 
 static const void *refuse(const char *reason, char *error, size_t size) {
     snprintf(error, size, "%s", reason);
-    return NULL;
+    return nullptr;
 }
 
 static const void *adopt(const struct threaded_exports *exports, char *error, size_t size) {

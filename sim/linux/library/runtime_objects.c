@@ -8,7 +8,7 @@ size_t runtime_object_count;
 const ElfW(Phdr) * runtime_object_segment(const struct runtime_object *object, ElfW(Word) type) {
     for (size_t i = 0; i < object->segment_count; i++)
         if (object->segments[i].p_type == type) return &object->segments[i];
-    return NULL;
+    return nullptr;
 }
 
 /* A symbol may mark the end of a segment, so that address belongs to it. */
@@ -17,7 +17,7 @@ const struct runtime_object *runtime_object_at(uintptr_t address) {
          o < runtime_objects + runtime_object_count; o++)
         for (const ElfW(Phdr) *s = o->segments; s < o->segments + o->segment_count; s++)
             if (s->p_type == PT_LOAD && address - o->base - s->p_vaddr <= s->p_memsz) return o;
-    return NULL;
+    return nullptr;
 }
 
 uintptr_t runtime_object_value(const struct runtime_object *object, ElfW(Sxword) tag) {
@@ -29,7 +29,7 @@ uintptr_t runtime_object_value(const struct runtime_object *object, ElfW(Sxword)
 /* The dynamic linker adds the base to some of these entries, and only if it can write them. */
 const void *runtime_object_table(const struct runtime_object *object, ElfW(Sxword) tag) {
     uintptr_t value = runtime_object_value(object, tag);
-    if (value == 0) return NULL;
+    if (value == 0) return nullptr;
     return (const void *)(value < object->base ? object->base + value : value);
 }
 
@@ -48,7 +48,7 @@ static int add_object(struct dl_phdr_info *info, size_t size, void *unused) {
                                     .tls_module = info->dlpi_tls_modid,
                                     .is_runtime = runtime_object_count == 0};
     const ElfW(Phdr) *dynamic = runtime_object_segment(&object, PT_DYNAMIC);
-    if (dynamic == NULL) return 0;
+    if (dynamic == nullptr) return 0;
     object.dynamic = (const void *)(object.base + dynamic->p_vaddr);
     object.is_libc = is_named(&object, "libc.so.");
     if (is_named(&object, "ld-linux")) return 0;
@@ -60,5 +60,5 @@ static int add_object(struct dl_phdr_info *info, size_t size, void *unused) {
 
 void runtime_objects_scan(void) {
     runtime_object_count = 0;
-    dl_iterate_phdr(add_object, NULL);
+    dl_iterate_phdr(add_object, nullptr);
 }

@@ -20,12 +20,12 @@ enum { RUNTIME_OBJECTS_MAX = 64 };
 extern struct runtime_object runtime_objects[RUNTIME_OBJECTS_MAX];
 extern size_t runtime_object_count;
 void runtime_objects_scan(void);                                   /* Fills them in. */
-const struct runtime_object *runtime_object_at(uintptr_t address); /* NULL: there is none. */
+const struct runtime_object *runtime_object_at(uintptr_t address); /* nullptr: there is none. */
 
 /* The value of an entry of the dynamic section, or 0; and the same for one that is an address. */
 uintptr_t runtime_object_value(const struct runtime_object *, ElfW(Sxword) tag);
 const void *runtime_object_table(const struct runtime_object *, ElfW(Sxword) tag);
-/* The first segment of this type, or NULL. */
+/* The first segment of this type, or nullptr. */
 const ElfW(Phdr) * runtime_object_segment(const struct runtime_object *, ElfW(Word) type);
 
 #endif

@@ -4,7 +4,7 @@
 
 #include "base/os/threaded_entry.h"
 
-/* NULL only while the constructors of the runtime itself run. */
+/* nullptr only while the constructors of the runtime itself run. */
 extern const struct threaded_services *runtime_services;
 
 #endif

@@ -36,9 +36,9 @@ bool simulated_process_prepare(bool is_node) {
     return true;
 }
 
-/* NULL: the globals get their first values. */
+/* nullptr: the globals get their first values. */
 static void swap_in(const struct image *image, struct simulated_process *next) {
-    image_swap(table->current != NULL ? table->current->image : NULL, image);
+    image_swap(table->current != nullptr ? table->current->image : nullptr, image);
     table->current = next;
     failure_note_swap();
 }
@@ -48,13 +48,13 @@ struct simulated_process *simulated_process_start(uint32_t number, uint64_t seed
     while (number < MEMORY_SPACES && table->processes[number].is_used) number++;
     if (number == MEMORY_SPACES) runtime_services->shortage("start another process with threads");
     struct simulated_process *process = &table->processes[number];
-    if (process->image == NULL) {
+    if (process->image == nullptr) {
         process->image = image_new();
         memory_assign(&process->memory, number);
     }
     process->is_used = true;
     runtime_services->start_ticks();
-    swap_in(NULL, process);
+    swap_in(nullptr, process);
     constructors_undo();
     memory_current = &process->memory;
     heap_start();
@@ -75,14 +75,14 @@ void simulated_process_drop(struct simulated_process *process) {
     page_cache_drop();
     memory_drop_pages();
     heap_drop();
-    memory_current = NULL;
+    memory_current = nullptr;
     process->is_used = false;
-    table->current = NULL;
+    table->current = nullptr;
 }
 
 void simulated_process_unload(void) {
-    if (table == NULL) return;
-    swap_in(NULL, NULL);
+    if (table == nullptr) return;
+    swap_in(nullptr, nullptr);
     storage_serve_constructors();
 }
 
@@ -96,7 +96,7 @@ struct call {
 static void *call_main(void *argument) {
     const struct call *call = argument;
     call->function(call->argument);
-    return NULL;
+    return nullptr;
 }
 
 /* Returns false if waiting longer is pointless. */
@@ -115,8 +115,8 @@ bool simulated_process_call(void (*function)(void *), void *argument) {
     enum { SKIPPED_US_MAX = 60 * 1000 * 1000, SKIPS_MAX = 100 * 1000 };
     const uint64_t limit_us = kernel_host->now_us + SKIPPED_US_MAX;
     struct call call = {function, argument};
-    struct thread *thread = failure_has_occurred() ? NULL : scheduler_spawn(call_main, &call, 0);
-    if (thread == NULL) return false;
+    struct thread *thread = failure_has_occurred() ? nullptr : scheduler_spawn(call_main, &call, 0);
+    if (thread == nullptr) return false;
     scheduler_run();
     for (uint32_t skips = 0; thread->state != THREAD_DONE && !failure_has_occurred(); skips++) {
         if (skips < SKIPS_MAX && skip_to_next_deadline(limit_us)) scheduler_run();

@@ -29,7 +29,7 @@ void simulated_process_drop(struct simulated_process *);
 bool simulated_process_call(void (*function)(void *), void *argument);
 
 /* Why the current process has failed, with the stacks of its threads from the second line of `text`;
- * NULL if it has not. Its threads never run again. The strings are valid until the next failure. */
+ * nullptr if it has not. Its threads never run again. The strings are valid until the next failure. */
 struct process_failure {
     const char *kind, *text;
 };

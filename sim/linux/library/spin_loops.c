@@ -83,7 +83,7 @@ static void start_stepping(void *context, bool is_of_known_loop) {
     watch->progress = scheduler_progress();
     watch->is_stepping = true;
     struct kernel_action action = {0};
-    swap_action(THREADED_TICK_SIGNAL, NULL, &action);
+    swap_action(THREADED_TICK_SIGNAL, nullptr, &action);
     action.handler = on_step;
     action.flags &= ~(uint64_t)SA_ONSTACK;
     swap_action(SIGTRAP, &action, &watch->displaced);
@@ -92,7 +92,7 @@ static void start_stepping(void *context, bool is_of_known_loop) {
 
 static void stop_stepping(void *context) {
     registers_of(context)[REG_EFL] &= ~TRAP_FLAG;
-    swap_action(SIGTRAP, &watch->displaced, NULL);
+    swap_action(SIGTRAP, &watch->displaced, nullptr);
     watch->is_stepping = false;
 }
 
@@ -113,8 +113,8 @@ static void start_extra_ticks(void) {
     if (watch->timer_owner == process) return;
     watch->timer_owner = process;
     struct kernel_action action = {0};
-    swap_action(THREADED_TICK_SIGNAL, NULL, &action);
-    swap_action(EXTRA_TICK_SIGNAL, &action, NULL);
+    swap_action(THREADED_TICK_SIGNAL, nullptr, &action);
+    swap_action(EXTRA_TICK_SIGNAL, &action, nullptr);
     const struct sigevent event = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = EXTRA_TICK_SIGNAL};
     const struct timespec period = {.tv_nsec = 1000L * 1000};
     int timer = 0;
@@ -152,7 +152,7 @@ static bool is_debugged(void) {
     REAL(read, file, status, sizeof status - 1);
     REAL(close, file);
     const char *line = strstr(status, label);
-    return line != NULL && line[sizeof label - 1] != '0';
+    return line != nullptr && line[sizeof label - 1] != '0';
 }
 
 /* A long computation is examined ever more rarely. Two processes can show the same progress by chance,
@@ -165,7 +165,7 @@ static bool is_suspect(void) {
 
 bool spin_loops_on_signal(int number, void *context) {
     const bool is_extra = number == EXTRA_TICK_SIGNAL;
-    if (watch == NULL || (!is_extra && number != THREADED_TICK_SIGNAL)) return false;
+    if (watch == nullptr || (!is_extra && number != THREADED_TICK_SIGNAL)) return false;
     if (watch->is_stepping) {
         if (is_extra) return true;
         /* No steps come if the thread has crashed, or if an emulator ignores the trap flag. */

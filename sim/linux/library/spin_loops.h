@@ -3,8 +3,6 @@
 #ifndef SPIN_LOOPS_H
 #define SPIN_LOOPS_H
 
-#include <stdbool.h>
-
 void spin_loops_prepare(void);
 /* Returns true if it has consumed the signal: a tick that must not count towards a busy loop. */
 bool spin_loops_on_signal(int number, void *context);

@@ -23,16 +23,16 @@ static struct stream_lock {
 /* The link to the stream's lock, or the end of the list. */
 static struct stream_lock **search(const FILE *stream) {
     struct stream_lock **link = &locks;
-    while (*link != NULL && (*link)->stream != stream) link = &(*link)->next;
+    while (*link != nullptr && (*link)->stream != stream) link = &(*link)->next;
     return link;
 }
 
 static int call_quietly(int (*function)(pthread_mutex_t *), const FILE *stream) {
     struct stream_lock **link = search(stream);
     threaded_quiet_begin();
-    if (*link == NULL) {
+    if (*link == nullptr) {
         *link = malloc(sizeof **link);
-        **link = (struct stream_lock){NULL, stream, PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP};
+        **link = (struct stream_lock){nullptr, stream, PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP};
     }
     const int result = function(&(*link)->mutex);
     threaded_quiet_end();
@@ -53,7 +53,7 @@ REPLACES_UNDECLARED(void, funlockfile, (FILE * stream)) {
 
 /* No other thread runs before the caller has finished, so it need not keep the lock. */
 static void await(FILE *stream) {
-    if (*search(stream) == NULL) return;
+    if (*search(stream) == nullptr) return;
     flockfile(stream);
     funlockfile(stream);
 }
@@ -91,13 +91,13 @@ __attribute__((constructor)) static void find_real_functions(void) {
 #define FIND(name, stream) *(void **)&real_##name = dlsym(RTLD_NEXT, #name);
     EACH_FUNCTION(FIND)
     FIND(fclose, )
-    while (dlerror() != NULL) continue; /* An older glibc lacks the functions of C23. */
+    while (dlerror() != nullptr) continue; /* An older glibc lacks the functions of C23. */
 }
 
 REPLACES_UNDECLARED(int, fclose, (FILE * stream)) {
     await(stream);
     struct stream_lock **link = search(stream), *lock = *link;
-    if (lock != NULL) *link = lock->next;
+    if (lock != nullptr) *link = lock->next;
     free(lock);
     return real_fclose(stream);
 }

@@ -24,7 +24,7 @@ static ssize_t stream_read(void *cookie, char *bytes, size_t size) {
 /* A short count means an error, which errno then names. */
 static ssize_t stream_write(void *cookie, const char *bytes, size_t size) {
     const struct description *d = description_of(descriptor_of(cookie));
-    if (d != NULL && (d->flags & O_DSYNC))
+    if (d != nullptr && (d->flags & O_DSYNC))
         kernel_unsupported("stdio with O_SYNC or O_DSYNC", "call fflush() and fsync() instead");
     size_t done = 0;
     while (done < size) {
@@ -49,7 +49,7 @@ static FILE *stream_new(int descriptor, int flags) {
     if ((flags & O_ACCMODE) == O_RDWR) mode = is_append ? "a+" : "r+";
     const cookie_io_functions_t functions = {stream_read, stream_write, stream_seek, stream_close};
     FILE *stream = fopencookie((void *)(intptr_t)descriptor, mode, functions);
-    if (stream != NULL) stream->_fileno = descriptor; /* For fileno(). */
+    if (stream != nullptr) stream->_fileno = descriptor; /* For fileno(). */
     return stream;
 }
 
@@ -59,8 +59,8 @@ __attribute__((constructor)) static void replace_standard_streams(void) {
     stdin = stream_new(STDIN_FILENO, O_RDONLY);
     stdout = stream_new(STDOUT_FILENO, O_WRONLY);
     stderr = stream_new(STDERR_FILENO, O_WRONLY);
-    setvbuf(stdout, NULL, _IONBF, 0);
-    setvbuf(stderr, NULL, _IONBF, 0);
+    setvbuf(stdout, nullptr, _IONBF, 0);
+    setvbuf(stderr, nullptr, _IONBF, 0);
 }
 
 /* ---- opening ---- */
@@ -74,9 +74,9 @@ static int parse_mode(const char *mode) {
     case 'a': flags = O_WRONLY | O_CREAT | O_APPEND; break;
     default: return -EINVAL;
     }
-    if (strchr(mode, '+') != NULL) flags = (flags & ~O_ACCMODE) | O_RDWR;
-    if (strchr(mode, 'x') != NULL) flags |= O_EXCL;
-    if (strchr(mode, 'e') != NULL) flags |= O_CLOEXEC;
+    if (strchr(mode, '+') != nullptr) flags = (flags & ~O_ACCMODE) | O_RDWR;
+    if (strchr(mode, 'x') != nullptr) flags |= O_EXCL;
+    if (strchr(mode, 'e') != nullptr) flags |= O_CLOEXEC;
     return flags;
 }
 
@@ -84,8 +84,8 @@ REPLACES FILE *fdopen(int descriptor, const char *mode) {
     struct description *d = description_of(descriptor);
     const int flags = parse_mode(mode);
     if (flags < 0) return null_result(flags);
-    if (d == NULL) return null_result(-EBADF);
-    if (d->waitable != NULL)
+    if (d == nullptr) return null_result(-EBADF);
+    if (d->waitable != nullptr)
         kernel_unsupported("stdio on a pipe or socket", "call read() and write() instead");
     const int access_mode = d->flags & O_ACCMODE;
     if (access_mode != O_RDWR && access_mode != (flags & O_ACCMODE)) return null_result(-EINVAL);
@@ -97,9 +97,9 @@ REPLACES FILE *fdopen(int descriptor, const char *mode) {
 
 /* Closes the descriptor after a failure. */
 static FILE *adopt(int descriptor, const char *mode) {
-    if (descriptor < 0) return NULL;
+    if (descriptor < 0) return nullptr;
     FILE *stream = fdopen(descriptor, mode);
-    if (stream == NULL) close(descriptor);
+    if (stream == nullptr) close(descriptor);
     return stream;
 }
 

@@ -15,21 +15,21 @@
 /* ---- the only user and group ---- */
 
 static char user_name[] = "raftsim", root_directory[] = "/", shell[] = "/bin/sh", empty[] = "";
-static char *no_members[] = {NULL};
+static char *no_members[] = {nullptr};
 static struct passwd user = {user_name, empty,          IDENTITY_USER, IDENTITY_USER,
                              empty,     root_directory, shell};
 static struct group group = {user_name, empty, IDENTITY_USER, no_members};
 
-REPLACES struct passwd *getpwuid(uid_t id) { return id == IDENTITY_USER ? &user : NULL; }
+REPLACES struct passwd *getpwuid(uid_t id) { return id == IDENTITY_USER ? &user : nullptr; }
 
 REPLACES struct passwd *getpwnam(const char *name) {
-    return strcmp(name, user_name) == 0 ? &user : NULL;
+    return strcmp(name, user_name) == 0 ? &user : nullptr;
 }
 
-REPLACES struct group *getgrgid(gid_t id) { return id == IDENTITY_USER ? &group : NULL; }
+REPLACES struct group *getgrgid(gid_t id) { return id == IDENTITY_USER ? &group : nullptr; }
 
 REPLACES struct group *getgrnam(const char *name) {
-    return strcmp(name, user_name) == 0 ? &group : NULL;
+    return strcmp(name, user_name) == 0 ? &group : nullptr;
 }
 
 /* The strings of a record never change, so they need not be copied to the buffer. */
@@ -37,7 +37,7 @@ REPLACES struct group *getgrnam(const char *name) {
     REPLACES int name##_r(key_type key, struct record *out, char *buffer, size_t size,             \
                           struct record **found) {                                                 \
         (void)buffer, (void)size;                                                                  \
-        *found = name(key) != NULL ? memcpy(out, name(key), sizeof *out) : NULL;                   \
+        *found = name(key) != nullptr ? memcpy(out, name(key), sizeof *out) : nullptr;                   \
         return 0;                                                                                  \
     }
 DEFINE_REENTRANT(getpwuid, uid_t, passwd)

@@ -94,10 +94,10 @@ uintptr_t pointer_create(uint32_t stack_index) {
     enum { ALIGNMENT = 64 };
     if (real == 0) return 0;
     const size_t below = (real - whole.begin + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
-    if (copies == NULL) copies = (char **)malloc(SCHEDULER_STACKS * sizeof *copies);
+    if (copies == nullptr) copies = (char **)malloc(SCHEDULER_STACKS * sizeof *copies);
     for (; copy_count <= stack_index; copy_count++) {
         copies[copy_count] = memory_take_pages(below + whole.end - real);
-        if (copies[copy_count] == NULL)
+        if (copies[copy_count] == nullptr)
             threaded_panic("too many threads", "the mappings leave no room for another thread");
     }
     const uintptr_t pointer = (uintptr_t)copies[stack_index] + below;

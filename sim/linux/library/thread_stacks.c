@@ -62,8 +62,8 @@ static _Unwind_Reason_Code add_frame(struct _Unwind_Context *context, void *argu
  * this function, which lists only the namespace of its caller. The stack of a thread that got a signal
  * begins with the program's handler, so the unwinder must see the program's namespace, too. */
 REPLACES int dl_iterate_phdr(int (*visit)(struct dl_phdr_info *, size_t, void *), void *context) {
-    static __typeof__(dl_iterate_phdr) *real;
-    if (real == NULL) *(void **)&real = dlsym(RTLD_NEXT, "dl_iterate_phdr");
+    static typeof(dl_iterate_phdr) *real;
+    if (real == nullptr) *(void **)&real = dlsym(RTLD_NEXT, "dl_iterate_phdr");
     const int result = real(visit, context);
     return result == 0 && is_unwinding ? runtime_services->visit_objects(visit, context) : result;
 }
@@ -110,7 +110,7 @@ static void add_names(struct stack *stack, enum filter filter) {
     for (size_t i = 0; i < stack->depth; i++) {
         if (is_own(stack->functions[i])) continue;
         const char *name = runtime_services->function_name(stack->functions[i]);
-        if (name != NULL && !is_omitted(name, filter)) stack->names[stack->name_count++] = name;
+        if (name != nullptr && !is_omitted(name, filter)) stack->names[stack->name_count++] = name;
     }
 }
 
@@ -120,7 +120,7 @@ static void capture(struct thread *thread, struct stack *stack, enum filter filt
     stack->depth = stack->name_count = 0;
     if (thread == kept_thread) *stack = scratch->kept;
     else if (thread == scheduler_current) unwind(stack);
-    else if (thread->context != NULL) scheduler_visit(thread, unwind, stack);
+    else if (thread->context != nullptr) scheduler_visit(thread, unwind, stack);
     else stack->functions[stack->depth++] = (uintptr_t)thread->function;
     scheduler_enter_host();
     add_names(stack, filter);
@@ -133,7 +133,7 @@ static void capture(struct thread *thread, struct stack *stack, enum filter filt
 void stacks_prepare(void) {
     const struct runtime_object *own = &runtime_objects[0];
     struct stack stack = {0};
-    if (scratch != NULL) return;
+    if (scratch != nullptr) return;
     unwind(&stack);
     scratch = kernel_map_shared(0, sizeof *scratch);
     own_begin = own->base;
@@ -145,27 +145,27 @@ void stacks_prepare(void) {
 const char *stacks_innermost(struct thread *thread) {
     struct stack stack;
     capture(thread, &stack, FILTER_FOR_SITE);
-    return stack.name_count > 0 ? stack.names[0] : NULL;
+    return stack.name_count > 0 ? stack.names[0] : nullptr;
 }
 
 static const char *first_by_name(const char *a, const char *b) {
-    return a == NULL || (b != NULL && strcmp(b, a) < 0) ? b : a;
+    return a == nullptr || (b != nullptr && strcmp(b, a) < 0) ? b : a;
 }
 
 /* The outer half of the frames that were seen belongs to the cycle, if there is one. */
 const char *stacks_recursive(struct thread *thread) {
     struct stack stack;
     capture(thread, &stack, FILTER_FOR_SITE);
-    if (stack.depth < FRAMES_MAX) return stack.name_count > 0 ? stack.names[0] : NULL;
-    const char *name = NULL;
+    if (stack.depth < FRAMES_MAX) return stack.name_count > 0 ? stack.names[0] : nullptr;
+    const char *name = nullptr;
     for (size_t i = stack.name_count / 2; i < stack.name_count; i++)
         name = first_by_name(name, stack.names[i]);
     return name;
 }
 
 const char *stacks_deadlocked(void) {
-    const char *name = NULL;
-    for (struct thread *t = scheduler_oldest; t != NULL; t = t->newer)
+    const char *name = nullptr;
+    for (struct thread *t = scheduler_oldest; t != nullptr; t = t->newer)
         if (t->is_in_deadlock) name = first_by_name(name, stacks_innermost(t));
     return name;
 }
@@ -177,7 +177,7 @@ const char *stacks_caller(void) {
     const bool was_trapping = inline_calls_trap(false);
     add_names(&stack, FILTER_FOR_STACK);
     inline_calls_trap(was_trapping);
-    return stack.name_count > 0 ? stack.names[0] : NULL;
+    return stack.name_count > 0 ? stack.names[0] : nullptr;
 }
 
 /* ---- text ---- */
@@ -219,7 +219,7 @@ static void add_state(struct writer *w, const struct thread *thread) {
     const struct wait *wait = &thread->wait;
     if (thread->state != THREAD_WAITING)
         add(w, "[%s]", thread->state == THREAD_RUNNING ? "running" : "ready");
-    else if (wait->owner != NULL && *wait->owner != 0)
+    else if (wait->owner != nullptr && *wait->owner != 0)
         add(w, "[%s of thread %d]", reasons[wait->reason], *wait->owner);
     else add(w, "[%s]", reasons[wait->reason]);
 }
@@ -254,7 +254,7 @@ static size_t add_to_group(struct thread *thread, size_t count) {
 static void add_threads(struct writer *w, const struct thread *omitted) {
     size_t count = 0;
     for (int rank = 0; rank < RANKS; rank++)
-        for (struct thread *t = scheduler_oldest; t != NULL; t = t->newer)
+        for (struct thread *t = scheduler_oldest; t != nullptr; t = t->newer)
             if (t != omitted && rank_of(t) == rank) count = add_to_group(t, count);
     for (const struct group *group = scratch->groups; group < scratch->groups + count; group++) {
         if (w->length > 0) add(w, "\n");
@@ -267,7 +267,7 @@ static void add_threads(struct writer *w, const struct thread *omitted) {
 void stacks_describe_failure(char *text, size_t size, const char *message, struct thread *failed) {
     struct writer w = {.text = text, .size = size};
     add(&w, "%s", message);
-    if (failed != NULL) {
+    if (failed != nullptr) {
         add(&w, "\n");
         add_identity(&w, failed);
         add(&w, " ");
@@ -283,14 +283,14 @@ void stacks_describe_failure(char *text, size_t size, const char *message, struc
 const char *stacks_describe_waits(const char *preface) {
     struct writer w = {.text = scratch->waits, .size = sizeof scratch->waits - LINE_SIZE};
     const char *warning = constructors_warning();
-    add(&w, "%s", preface != NULL ? preface : "");
-    if (warning != NULL) add(&w, "%s%s", w.length > 0 ? "\n" : "", warning);
-    add_threads(&w, NULL);
+    add(&w, "%s", preface != nullptr ? preface : "");
+    if (warning != nullptr) add(&w, "%s%s", w.length > 0 ? "\n" : "", warning);
+    add_threads(&w, nullptr);
     struct thread *blocked = scheduler_oldest;
-    while (blocked != NULL && !waits_for_lock(blocked)) blocked = blocked->newer;
-    const char *call = blocked != NULL ? stacks_innermost(blocked) : NULL;
+    while (blocked != nullptr && !waits_for_lock(blocked)) blocked = blocked->newer;
+    const char *call = blocked != nullptr ? stacks_innermost(blocked) : nullptr;
     w.size += LINE_SIZE;
-    if (call != NULL) add(&w, "\nblocked in %s", call);
+    if (call != nullptr) add(&w, "\nblocked in %s", call);
     return w.text;
 }
 

@@ -13,17 +13,17 @@ void stacks_prepare(void); /* Before the image is frozen. Further calls do nothi
  * not be, because the next signal overwrites the handler's stack. */
 void stacks_keep_own(void);
 
-/* Writes the message, the stack of `failed` (which may be NULL), and a line for each other thread. */
+/* Writes the message, the stack of `failed` (which may be nullptr), and a line for each other thread. */
 void stacks_describe_failure(char *text, size_t size, const char *message, struct thread *failed);
-/* The text of host_impl.stacks(), after `preface`, which may be NULL. It is valid until the next call. */
+/* The text of host_impl.stacks(), after `preface`, which may be nullptr. It is valid until the next call. */
 const char *stacks_describe_waits(const char *preface);
 
-/* The sites of process_failure.h; NULL if no function has a name. */
+/* The sites of process_failure.h; nullptr if no function has a name. */
 const char *stacks_innermost(struct thread *);
 const char *stacks_recursive(struct thread *);
 const char *stacks_deadlocked(void);
 
-/* In a constructor: the innermost function of the libraries, or NULL. */
+/* In a constructor: the innermost function of the libraries, or nullptr. */
 const char *stacks_caller(void);
 
 /* Logs where the calling thread is about to stall. */

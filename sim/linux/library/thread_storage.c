@@ -32,7 +32,7 @@ enum { MODULES_MAX = 256 };
 
 static uint32_t module_offsets[MODULES_MAX];
 static struct {
-    char *first_values; /* NULL while the constructors run. The C library's come first. */
+    char *first_values; /* nullptr while the constructors run. The C library's come first. */
     size_t size, alignment;
     char *libc_variables;
     size_t libc_size;
@@ -130,8 +130,8 @@ static void visit_relocations(const struct runtime_object *object, uint64_t type
 
 static void redirect_library(const struct runtime_object *object) {
     const ElfW(Phdr) *relro = runtime_object_segment(object, PT_GNU_RELRO);
-    const uintptr_t begin = relro != NULL ? object->base + relro->p_vaddr : 0;
-    const uintptr_t end = relro != NULL ? begin + relro->p_memsz : 0;
+    const uintptr_t begin = relro != nullptr ? object->base + relro->p_vaddr : 0;
+    const uintptr_t end = relro != nullptr ? begin + relro->p_memsz : 0;
     protect(begin, end, PROT_READ | PROT_WRITE);
     visit_relocations(object, RELOCATION_DESCRIPTOR, redirect);
     protect(begin, end, PROT_READ);
@@ -174,7 +174,7 @@ static void copy_first_values(const struct runtime_object *object, char *to) {
 /* A constructor may leave a pointer to its variables in a global, so they come from its heap. */
 static char *variables_of_constructors(size_t module) {
     static char *variables[MODULES_MAX];
-    if (variables[module] != NULL) return variables[module];
+    if (variables[module] != nullptr) return variables[module];
     runtime_objects_scan();
     for (size_t i = 0; i < runtime_object_count; i++) {
         const struct runtime_object *object = &runtime_objects[i];
@@ -188,7 +188,7 @@ static char *variables_of_constructors(size_t module) {
 }
 
 void storage_serve_constructors(void) {
-    if (slots == NULL) {
+    if (slots == nullptr) {
         slots = kernel_map_shared(0, SLOTS_MAX * sizeof *slots);
         for (size_t i = 0; i < runtime_object_count; i++)
             if (!runtime_objects[i].is_libc)
@@ -250,12 +250,12 @@ void storage_enter(const struct thread_storage *storage) {
     storage_variables = storage->variables;
     pointer_enter(storage->pointer);
     memcpy(libc_variables_at(storage->pointer),
-           storage_variables != NULL ? storage_variables : block.first_values, block.libc_size);
-    if (storage_variables != NULL) point_slots_at_thread();
+           storage_variables != nullptr ? storage_variables : block.first_values, block.libc_size);
+    if (storage_variables != nullptr) point_slots_at_thread();
 }
 
 void storage_leave(struct thread_storage *storage) {
-    if (storage->variables != NULL)
+    if (storage->variables != nullptr)
         memcpy(storage->variables, libc_variables_at(storage->pointer), block.libc_size);
     pointer_leave(storage->pointer);
 }
@@ -272,7 +272,7 @@ void storage_create(void) {
 REPLACES void *__tls_get_addr(const size_t module_and_offset[2]);
 REPLACES void *__tls_get_addr(const size_t module_and_offset[2]) {
     const size_t module = module_and_offset[0], offset = module_and_offset[1];
-    if (storage_variables == NULL) return variables_of_constructors(module) + offset;
+    if (storage_variables == nullptr) return variables_of_constructors(module) + offset;
     if (module == libc_module) return (char *)(pointer_get() + block.libc_distance + offset);
     return storage_variables + module_offsets[module] + offset;
 }
@@ -318,7 +318,7 @@ REPLACES void *pthread_getspecific(pthread_key_t key) {
     const struct thread_storage *storage = &scheduler_current->storage;
     const bool is_set =
         key < storage->value_count && storage->values[key].generation == keys[key].generation;
-    return is_set ? storage->values[key].value : NULL;
+    return is_set ? storage->values[key].value : nullptr;
 }
 
 REPLACES int pthread_setspecific(pthread_key_t key, const void *value) {
@@ -356,8 +356,8 @@ static bool destroy_values(struct thread_storage *storage) {
     bool has_run = false;
     for (pthread_key_t key = 0; key < storage->value_count; key++) {
         void *value = pthread_getspecific(key);
-        if (value == NULL || keys[key].destructor == NULL) continue;
-        storage->values[key].value = NULL;
+        if (value == nullptr || keys[key].destructor == nullptr) continue;
+        storage->values[key].value = nullptr;
         keys[key].destructor(value);
         has_run = true;
     }
@@ -366,7 +366,7 @@ static bool destroy_values(struct thread_storage *storage) {
 
 void storage_destroy(void) {
     struct thread_storage *storage = &scheduler_current->storage;
-    while (storage->destructors != NULL) {
+    while (storage->destructors != nullptr) {
         struct thread_destructor *destructor = storage->destructors;
         storage->destructors = destructor->next;
         destructor->function(destructor->object);

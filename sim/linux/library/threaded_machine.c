@@ -19,7 +19,7 @@ static const struct machine_impl *inner;
 static struct machine_impl outer;
 
 static void *state;                    /* The memory that the library has asked for. */
-static struct machine_host *own_files; /* NULL: the process is no store. */
+static struct machine_host *own_files; /* nullptr: the process is no store. */
 static const struct machine_environment *own_environment;
 
 /* ---- calls ---- */
@@ -81,7 +81,7 @@ static void call_main(void *argument) {
 /* Returns the result of the function, or 0 if the process has failed. */
 static uint64_t run(struct machine *m, struct call *c) {
     simulated_process_enter(m->process);
-    if (simulated_process_failure() != NULL) return 0;
+    if (simulated_process_failure() != nullptr) return 0;
     machine_proxy_begin_call(&m->environment);
     scheduler_wake_expired();
     if (simulated_process_call(call_main, c)) return c->result;
@@ -101,7 +101,7 @@ static void start_process(struct machine *m, struct machine_host *files) {
 }
 
 bool threaded_machine_note_range_sync(int file) {
-    if (own_files == NULL) return false;
+    if (own_files == nullptr) return false;
     scheduler_enter_host();
     own_environment->calls->note_range_sync(own_files, file);
     scheduler_leave_host();
@@ -109,7 +109,7 @@ bool threaded_machine_note_range_sync(int file) {
 }
 
 static void start(void *machine) {
-    start_process(machine, NULL);
+    start_process(machine, nullptr);
     run(machine, &(struct call){.function = START});
 }
 
@@ -172,7 +172,7 @@ static void abort_program(void *context, const char *kind, const char *text) {
  * drawn in a process of its own. */
 static size_t draw_in_new_process(struct call *call) {
     struct machine m = {.environment = {.failed = abort_program}};
-    start_process(&m, NULL);
+    start_process(&m, nullptr);
     const size_t size = run(&m, call);
     stop(&m);
     return size;
@@ -193,18 +193,18 @@ const struct machine_impl *threaded_machine_wrap(const struct machine_impl *impl
     outer = (struct machine_impl){.version = impl->version,
                                   .supports = impl->supports,
                                   .size = sizeof(struct machine),
-                                  .start = impl->start != NULL ? start : NULL,
+                                  .start = impl->start != nullptr ? start : nullptr,
                                   .stop = stop,
-                                  .apply = impl->apply != NULL ? apply : NULL,
-                                  .query = impl->query != NULL ? query : NULL,
-                                  .save = impl->save != NULL ? save : NULL,
-                                  .load = impl->load != NULL ? load : NULL,
-                                  .draw = impl->draw != NULL ? draw : NULL,
-                                  .invariant = impl->invariant != NULL ? invariant : NULL,
-                                  .describe = impl->describe != NULL ? describe : NULL,
-                                  .draw_bytes = impl->draw_bytes != NULL ? draw_bytes : NULL,
-                                  .query_bytes = impl->query_bytes != NULL ? query_bytes : NULL,
-                                  .open = impl->open != NULL ? open_files : NULL,
-                                  .applied = impl->applied != NULL ? applied : NULL};
+                                  .apply = impl->apply != nullptr ? apply : nullptr,
+                                  .query = impl->query != nullptr ? query : nullptr,
+                                  .save = impl->save != nullptr ? save : nullptr,
+                                  .load = impl->load != nullptr ? load : nullptr,
+                                  .draw = impl->draw != nullptr ? draw : nullptr,
+                                  .invariant = impl->invariant != nullptr ? invariant : nullptr,
+                                  .describe = impl->describe != nullptr ? describe : nullptr,
+                                  .draw_bytes = impl->draw_bytes != nullptr ? draw_bytes : nullptr,
+                                  .query_bytes = impl->query_bytes != nullptr ? query_bytes : nullptr,
+                                  .open = impl->open != nullptr ? open_files : nullptr,
+                                  .applied = impl->applied != nullptr ? applied : nullptr};
     return &outer;
 }

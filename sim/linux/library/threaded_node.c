@@ -28,8 +28,8 @@ static struct host *real_host;
 /* Returns false if the process has not failed. */
 static bool report_failure(void) {
     const struct process_failure *failure = simulated_process_failure();
-    if (failure != NULL) real_host->panic(real_host, failure->kind, failure->text);
-    return failure != NULL;
+    if (failure != nullptr) real_host->panic(real_host, failure->kind, failure->text);
+    return failure != nullptr;
 }
 
 static void end_event(void) {
@@ -43,7 +43,7 @@ static void call_start(void *unused) {
     (void)unused;
     strcpy(scheduler_current->name, "start");
     node = inner->start(kernel_host, &config);
-    if (node == NULL) threaded_panic("no node", "start() returns NULL");
+    if (node == nullptr) threaded_panic("no node", "start() returns NULL");
 }
 
 static void *start(struct host *host, const struct host_config *given) {
@@ -58,8 +58,8 @@ static void *start(struct host *host, const struct host_config *given) {
                                            .node_count = config.node_count,
                                            .process_count = 1,
                                            .election_us = config.election_min_us};
-    proxy_start(host, inner->synced != NULL);
-    simulated_process_call(call_start, NULL);
+    proxy_start(host, inner->synced != nullptr);
+    simulated_process_call(call_start, nullptr);
     scheduler_finish_computations(); /* The status of a start cannot wait for a later event. */
     proxy_end_start();
     threaded_status_start(&config, node);
@@ -96,7 +96,7 @@ struct event {
 };
 
 enum { BYTES_OFFSET = 32 }; /* As aligned as the host's own buffers. */
-_Static_assert(sizeof(struct event) <= BYTES_OFFSET, "the bytes follow the event");
+static_assert(sizeof(struct event) <= BYTES_OFFSET, "the bytes follow the event");
 
 static void *event_main(void *unused) {
     const struct event *e = (const struct event *)scheduler_current->extra;
@@ -105,7 +105,7 @@ static void *event_main(void *unused) {
     switch (e->type) {
     case RECEIVE: inner->receive(node, e->peer, bytes, e->size); break;
     case TIMER:
-        if (inner->timer == NULL)
+        if (inner->timer == nullptr)
             threaded_panic("no timer()", "a timer needs the callback timer()");
         inner->timer(node, e->number);
         break;
@@ -121,7 +121,7 @@ static void *event_main(void *unused) {
     case TCP_FAULT: inner->tcp_fault(node, bytes); break;
     case KV_REQUEST: inner->kv_request(node, bytes); break;
     }
-    return NULL;
+    return nullptr;
 }
 
 static void enter(void *process) {
@@ -129,7 +129,7 @@ static void enter(void *process) {
     proxy_begin_event();
 }
 
-/* Returns the thread's copy of the bytes, or NULL if the process has failed. */
+/* Returns the thread's copy of the bytes, or nullptr if the process has failed. */
 static void *spawn_event(struct event event, const void *bytes) {
     static const char names[][sizeof scheduler_current->name] = {
         [RECEIVE] = "receive",           [TIMER] = "timer",
@@ -139,12 +139,12 @@ static void *spawn_event(struct event event, const void *bytes) {
         [TRANSFER] = "transfer",         [DISCONNECTED] = "disconnected",
         [SHUTDOWN] = "shutdown",         [TCP_FAULT] = "tcp_fault",
         [KV_REQUEST] = "kv_request"};
-    struct thread *thread = scheduler_spawn(event_main, NULL, BYTES_OFFSET + event.size);
-    if (thread == NULL) return NULL;
+    struct thread *thread = scheduler_spawn(event_main, nullptr, BYTES_OFFSET + event.size);
+    if (thread == nullptr) return nullptr;
     thread->is_detached = true;
     memcpy(thread->name, names[event.type], sizeof thread->name);
     *(struct event *)thread->extra = event;
-    if (bytes != NULL) memcpy(thread->extra + BYTES_OFFSET, bytes, event.size);
+    if (bytes != nullptr) memcpy(thread->extra + BYTES_OFFSET, bytes, event.size);
     return thread->extra + BYTES_OFFSET;
 }
 
@@ -179,7 +179,7 @@ static void timer(void *process, uint64_t id) {
         proxy_wake_timer_has_fired();
         scheduler_wake_expired();
     } else {
-        spawn_event((struct event){.type = TIMER, .number = id - 1}, NULL);
+        spawn_event((struct event){.type = TIMER, .number = id - 1}, nullptr);
     }
     run();
 }
@@ -187,7 +187,7 @@ static void timer(void *process, uint64_t id) {
 static void synced(void *process, uint64_t token) {
     struct event event = {.type = SYNCED};
     enter(process);
-    if (proxy_complete_syncs(token, &event.number)) spawn_event(event, NULL);
+    if (proxy_complete_syncs(token, &event.number)) spawn_event(event, nullptr);
     run();
 }
 
@@ -195,14 +195,14 @@ static void propose(void *process, uint64_t request, const void *command, size_t
     handle(process, (struct event){.type = PROPOSE, .number = request, .size = size}, command);
 }
 
-static void compact(void *process) { handle(process, (struct event){.type = COMPACT}, NULL); }
+static void compact(void *process) { handle(process, (struct event){.type = COMPACT}, nullptr); }
 
 static void read_state(void *process, uint64_t request) {
-    handle(process, (struct event){.type = READ, .number = request}, NULL);
+    handle(process, (struct event){.type = READ, .number = request}, nullptr);
 }
 
 static void open_session(void *process, uint64_t request) {
-    handle(process, (struct event){.type = OPEN_SESSION, .number = request}, NULL);
+    handle(process, (struct event){.type = OPEN_SESSION, .number = request}, nullptr);
 }
 
 static void change(void *process, uint64_t request, const struct host_members *wanted,
@@ -213,13 +213,13 @@ static void change(void *process, uint64_t request, const struct host_members *w
 }
 
 static void transfer(void *process, uint64_t request, uint32_t target) {
-    handle(process, (struct event){.type = TRANSFER, .number = request, .peer = target}, NULL);
+    handle(process, (struct event){.type = TRANSFER, .number = request, .peer = target}, nullptr);
 }
 
 static void disconnected(void *process, uint32_t peer) {
     enter(process);
     network_apply_fault(&(struct host_tcp_fault){.type = HOST_TCP_RESET, .peer = peer});
-    spawn_event((struct event){.type = DISCONNECTED, .peer = peer}, NULL);
+    spawn_event((struct event){.type = DISCONNECTED, .peer = peer}, nullptr);
     run();
 }
 
@@ -236,8 +236,8 @@ static void kv_request(void *process, const struct host_kv_request *given) {
         sizeof *given + strlen(given->key) + strlen(given->value) + strlen(given->expected) + 3;
     enter(process);
     struct host_kv_request *copy =
-        spawn_event((struct event){.type = KV_REQUEST, .size = size}, NULL);
-    if (copy != NULL) {
+        spawn_event((struct event){.type = KV_REQUEST, .size = size}, nullptr);
+    if (copy != nullptr) {
         char *key = (char *)(copy + 1), *value = stpcpy(key, given->key) + 1;
         char *expected = stpcpy(value, given->value) + 1;
         stpcpy(expected, given->expected);
@@ -250,7 +250,7 @@ static void kv_request(void *process, const struct host_kv_request *given) {
 }
 
 static void begin_shutdown(void *process) {
-    handle(process, (struct event){.type = SHUTDOWN}, NULL);
+    handle(process, (struct event){.type = SHUTDOWN}, nullptr);
 }
 
 /* ---- reports ---- */
@@ -275,7 +275,7 @@ struct leadership {
 static void *call_leader(void *argument) {
     struct leadership *out = argument;
     out->leader = inner->leader(node, out->term);
-    return NULL;
+    return nullptr;
 }
 
 static uint32_t leader(void *process, uint64_t *term) {
@@ -288,27 +288,27 @@ static uint32_t leader(void *process, uint64_t *term) {
 
 static void *call_stacks(void *out) {
     *(const char **)out = inner->stacks(node);
-    return NULL;
+    return nullptr;
 }
 
 static const char *stacks(void *process) {
-    const char *preface = NULL;
+    const char *preface = nullptr;
     enter(process);
-    if (inner->stacks != NULL && !scheduler_observer_waits())
+    if (inner->stacks != nullptr && !scheduler_observer_waits())
         scheduler_observe(call_stacks, (void *)&preface);
-    return simulated_process_failure() == NULL ? stacks_describe_waits(preface) : "";
+    return simulated_process_failure() == nullptr ? stacks_describe_waits(preface) : "";
 }
 
 /* What a cut link has not acknowledged lies in the node's heap, but belongs to its kernel. */
 void threaded_node_measure(const struct host_impl *impl, void *process, struct usage *out) {
     if (impl->stop != stop) return;
     simulated_process_enter(process);
-    for (const struct thread *t = scheduler_oldest; t != NULL; t = t->newer)
+    for (const struct thread *t = scheduler_oldest; t != nullptr; t = t->newer)
         out->amounts[RESOURCE_THREADS]++;
     out->amounts[RESOURCE_SOCKETS] = sockets_count_open();
     out->amounts[RESOURCE_DESCRIPTORS] = descriptors_count();
     uint64_t bytes = heap_allocated_bytes();
-    for (const struct socket *s = sockets; s != NULL; s = s->next)
+    for (const struct socket *s = sockets; s != nullptr; s = s->next)
         bytes -= MIN(bytes, malloc_usable_size(s->stream.output.memory));
     out->amounts[RESOURCE_HEAP] = bytes;
 }
@@ -324,20 +324,20 @@ const struct host_impl *threaded_node_wrap(const struct host_impl *impl) {
     outer.synced = synced;
     outer.stacks = stacks;
     outer.timer = timer; /* A node whose threads sleep needs no timers. */
-    if (impl->start != NULL) outer.start = start;
-    if (impl->receive != NULL) outer.receive = receive;
-    if (impl->propose != NULL) outer.propose = propose;
-    if (impl->status != NULL) outer.status = status;
-    if (impl->entry != NULL) outer.entry = entry;
-    if (impl->compact != NULL) outer.compact = compact;
-    if (impl->read != NULL) outer.read = read_state;
-    if (impl->open_session != NULL) outer.open_session = open_session;
-    if (impl->change != NULL) outer.change = change;
-    if (impl->transfer != NULL) outer.transfer = transfer;
-    if (outer.disconnected != NULL) outer.disconnected = disconnected;
-    if (outer.shutdown != NULL) outer.shutdown = begin_shutdown;
-    if (outer.tcp_fault != NULL) outer.tcp_fault = tcp_fault;
-    if (outer.kv_request != NULL) outer.kv_request = kv_request;
-    if (outer.leader != NULL) outer.leader = leader;
+    if (impl->start != nullptr) outer.start = start;
+    if (impl->receive != nullptr) outer.receive = receive;
+    if (impl->propose != nullptr) outer.propose = propose;
+    if (impl->status != nullptr) outer.status = status;
+    if (impl->entry != nullptr) outer.entry = entry;
+    if (impl->compact != nullptr) outer.compact = compact;
+    if (impl->read != nullptr) outer.read = read_state;
+    if (impl->open_session != nullptr) outer.open_session = open_session;
+    if (impl->change != nullptr) outer.change = change;
+    if (impl->transfer != nullptr) outer.transfer = transfer;
+    if (outer.disconnected != nullptr) outer.disconnected = disconnected;
+    if (outer.shutdown != nullptr) outer.shutdown = begin_shutdown;
+    if (outer.tcp_fault != nullptr) outer.tcp_fault = tcp_fault;
+    if (outer.kv_request != nullptr) outer.kv_request = kv_request;
+    if (outer.leader != nullptr) outer.leader = leader;
     return &outer;
 }

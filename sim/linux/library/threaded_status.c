@@ -32,7 +32,7 @@ static const int *first_lock;
 static bool is_first_lock_usual;
 
 static struct {
-    struct host_status *out; /* NULL once the host has stopped waiting for it. */
+    struct host_status *out; /* nullptr once the host has stopped waiting for it. */
     const int *first_lock;
     bool has_passed_writer;
     uint64_t index; /* Of `entry`; 0: there is none. */
@@ -76,7 +76,7 @@ void threaded_status_end_event(void) {
 /* ---- the status ---- */
 
 void threaded_status_pass_lock(const int *writer) {
-    if (call.first_lock == NULL) call.first_lock = writer;
+    if (call.first_lock == nullptr) call.first_lock = writer;
     if (*writer != 0) call.has_passed_writer = true;
 }
 
@@ -85,7 +85,7 @@ static void *call_status(void *unused) {
     struct host_status status = {0};
     impl->status(node, &status);
     if (!(impl->variations & HOST_DEFERRED_STATUS)) status.is_deferred = false;
-    if (call.out == NULL) return unused;
+    if (call.out == nullptr) return unused;
     *call.out = status;
     if (impl->level < 2 || status.is_deferred || status.last <= status.base) return unused;
     call.entry = (struct host_entry){0};
@@ -100,14 +100,14 @@ static bool meets_writer(struct host_status *out) {
     if (scheduler_observer_waits()) return true;
     if (is_first_lock_usual && *first_lock != 0 && may_defer(patience_us)) return true;
     call.out = out;
-    call.first_lock = NULL;
+    call.first_lock = nullptr;
     call.has_passed_writer = false;
     call.index = 0;
     scheduler_observe_patiently(call_status, has_had_event);
-    call.out = NULL;
+    call.out = nullptr;
     is_first_lock_usual =
-        call.first_lock != NULL && (first_lock == NULL || call.first_lock == first_lock);
-    if (call.first_lock != NULL) first_lock = call.first_lock;
+        call.first_lock != nullptr && (first_lock == nullptr || call.first_lock == first_lock);
+    if (call.first_lock != nullptr) first_lock = call.first_lock;
     return call.has_passed_writer || scheduler_observer_waits();
 }
 
@@ -132,7 +132,7 @@ struct entry_query {
 static void *call_entry(void *argument) {
     const struct entry_query *query = argument;
     impl->entry(node, query->index, query->out);
-    return NULL;
+    return nullptr;
 }
 
 void threaded_status_read_entry(uint64_t index, struct host_entry *out) {

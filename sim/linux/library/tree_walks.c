@@ -38,11 +38,11 @@ static bool asks(const struct walk *w, int result, int action) {
 
 static int walk_children(struct walk *w, int level) {
     const int descriptor = openat(w->origin, w->path, O_RDONLY | O_DIRECTORY);
-    DIR *directory = descriptor >= 0 ? fdopendir(descriptor) : NULL;
-    if (directory == NULL) return errno == ENOENT ? 0 : -1; /* The visitor may have removed it. */
+    DIR *directory = descriptor >= 0 ? fdopendir(descriptor) : nullptr;
+    if (directory == nullptr) return errno == ENOENT ? 0 : -1; /* The visitor may have removed it. */
     const size_t length = strlen(w->path), base = length + (w->path[length - 1] != '/');
     int result = 0;
-    for (const struct dirent *e; result == 0 && (e = readdir(directory)) != NULL;) {
+    for (const struct dirent *e; result == 0 && (e = readdir(directory)) != nullptr;) {
         if (strcmp(e->d_name, ".") == 0 || strcmp(e->d_name, "..") == 0) continue;
         w->path[base - 1] = '/';
         if ((size_t)snprintf(w->path + base, PATH_MAX - base, "%s", e->d_name) >= PATH_MAX - base)
@@ -82,7 +82,7 @@ REPLACES int nftw(const char *name, visitor *visit, int descriptors_max, int fla
     memcpy(w.path, name, length);
     const char *slash = strrchr(w.path, '/');
     const int result =
-        walk_entry(&w, (struct FTW){.base = slash != NULL ? (int)(slash - w.path) + 1 : 0});
+        walk_entry(&w, (struct FTW){.base = slash != nullptr ? (int)(slash - w.path) + 1 : 0});
     if (flags & FTW_CHDIR) fchdir(w.origin);
     close(w.origin);
     return asks(&w, result, FTW_SKIP_SIBLINGS) ? 0 : result;

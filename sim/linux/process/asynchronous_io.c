@@ -44,13 +44,13 @@ static void *carry_out(void *argument) {
     scheduler_wake((const void *)&requests, INT_MAX);
     if (request->control.aio_flags & IOCB_FLAG_RESFD)
         eventfd_write((int)request->control.aio_resfd, 1);
-    return NULL;
+    return nullptr;
 }
 
 long aio_submit(long context, long count, struct iocb *const *controls) {
     struct request **end = &requests;
     for (long i = 0; i < count; i++) {
-        while (*end != NULL) end = &(*end)->next;
+        while (*end != nullptr) end = &(*end)->next;
         *end = process_allocate(sizeof **end);
         **end = (struct request){
             context, *controls[i],
@@ -60,18 +60,18 @@ long aio_submit(long context, long count, struct iocb *const *controls) {
     return count;
 }
 
-/* `out` may be NULL. */
+/* `out` may be nullptr. */
 static long collect(long context, long least, long most, struct io_event *out,
                     uint64_t deadline_us) {
-    const struct wait wait = {WAIT_SYNC, (const void *)&requests, deadline_us, NULL};
+    const struct wait wait = {WAIT_SYNC, (const void *)&requests, deadline_us, nullptr};
     long count = 0;
     do {
-        for (struct request **link = &requests, *r; (r = *link) != NULL && count < most;) {
+        for (struct request **link = &requests, *r; (r = *link) != nullptr && count < most;) {
             if (r->context != context || !r->is_complete) {
                 link = &r->next;
                 continue;
             }
-            if (out != NULL) out[count] = r->event;
+            if (out != nullptr) out[count] = r->event;
             count++;
             *link = r->next;
             free(r);
@@ -95,7 +95,7 @@ long aio_create(long *out) {
 
 long aio_destroy(long context) {
     long count = 0;
-    for (const struct request *r = requests; r != NULL; r = r->next) count += r->context == context;
-    collect(context, count, count, NULL, DEADLINE_NEVER);
+    for (const struct request *r = requests; r != nullptr; r = r->next) count += r->context == context;
+    collect(context, count, count, nullptr, DEADLINE_NEVER);
     return 0;
 }

@@ -84,7 +84,7 @@ static bool move_instruction(const uint8_t **from, uint8_t **to) {
 static struct spare_code *map_low_page(void) {
     enum { ADDRESS = 2 << 20 };
     static struct spare_code low;
-    if (low.next == NULL &&
+    if (low.next == nullptr &&
         memory_map(ADDRESS, PAGE_BYTES, PROT_READ | PROT_WRITE | PROT_EXEC,
                    MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED_NOREPLACE, -1, 0) == ADDRESS)
         low = (struct spare_code){(uint8_t *)ADDRESS, (uint8_t *)ADDRESS + PAGE_BYTES};

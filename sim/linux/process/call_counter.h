@@ -8,7 +8,6 @@
 #ifndef CALL_COUNTER_H
 #define CALL_COUNTER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { CALL_COUNTER_REACH = 32 }; /* It changes at most so many bytes of the function. */

@@ -104,7 +104,7 @@ static int add_descriptor(enum mount_kind kind, int real, const struct stat *sta
     const int descriptor =
         readiness_open(&file_type, sizeof(struct mounted_file) + strlen(path) + 1, flags);
     struct mounted_file *f = file_of(descriptor);
-    if (f == NULL) {
+    if (f == nullptr) {
         REAL(close, real);
         return descriptor;
     }
@@ -118,17 +118,17 @@ static int add_descriptor(enum mount_kind kind, int real, const struct stat *sta
 
 int mounted_file_descriptor(const struct description *d) {
     const struct mounted_file *f = readiness_state(d, &file_type);
-    return f != NULL ? f->real : -1;
+    return f != nullptr ? f->real : -1;
 }
 
 long mounted_read(int descriptor, void *bytes, size_t size, long offset) {
     const struct mounted_file *f = file_of(descriptor);
-    if (f == NULL) return from_libc(pread(descriptor, bytes, size, offset));
+    if (f == nullptr) return from_libc(pread(descriptor, bytes, size, offset));
     return read_at(f, bytes, size, offset);
 }
 
 long mounted_fstat(int descriptor, struct stat *out) {
-    if (file_of(descriptor) == NULL) return from_libc(fstat(descriptor, out));
+    if (file_of(descriptor) == nullptr) return from_libc(fstat(descriptor, out));
     *out = file_of(descriptor)->status;
     return 0;
 }
@@ -136,7 +136,7 @@ long mounted_fstat(int descriptor, struct stat *out) {
 long mounted_seek(int descriptor, long offset, int whence) {
     struct description *d = description_of(descriptor);
     const struct mounted_file *f = file_of(descriptor);
-    if (f == NULL) return from_libc(lseek(descriptor, offset, whence));
+    if (f == nullptr) return from_libc(lseek(descriptor, offset, whence));
     if (whence == SEEK_CUR) offset += (long)d->offset;
     if (whence == SEEK_END) offset += f->status.st_size;
     if (whence < SEEK_SET || whence > SEEK_END || offset < 0) return -EINVAL;
@@ -150,7 +150,7 @@ static int compare_names(const void *a, const void *b) {
 
 static void add_entry(struct description *d, const struct dirent *real) {
     void *grown = realloc(d->listing, sizeof *d->listing + (d->listing->count + 1) * sizeof *real);
-    if (grown == NULL) link_not_simulated("has no memory to list a directory");
+    if (grown == nullptr) link_not_simulated("has no memory to list a directory");
     d->listing = grown;
     struct dirent *entry = memset(&d->listing->entries[d->listing->count++], 0, sizeof *entry);
     entry->d_ino = 1;
@@ -163,7 +163,7 @@ static void list_descriptors(struct description *d) {
     enum { ENTRY_SIZE = 32 };
     for (int descriptor = 0; descriptor < DESCRIPTOR_CHOSEN_LIMIT; descriptor++) {
         struct dirent entry = {.d_reclen = ENTRY_SIZE, .d_type = DT_UNKNOWN};
-        if (description_of(descriptor) == NULL) continue;
+        if (description_of(descriptor) == nullptr) continue;
         snprintf(entry.d_name, sizeof entry.d_name, "%d", descriptor);
         add_entry(d, &entry);
     }
@@ -188,7 +188,7 @@ void mounted_provide_listing(int descriptor) {
     struct description *d = description_of(descriptor);
     const struct mounted_file *f = file_of(descriptor);
     struct dirent buffer[64];
-    if (f == NULL || d->listing != NULL || !S_ISDIR(f->status.st_mode)) return;
+    if (f == nullptr || d->listing != nullptr || !S_ISDIR(f->status.st_mode)) return;
     d->listing = process_allocate(sizeof *d->listing);
     if (f->kind == MOUNT_DESCRIPTORS) list_descriptors(d);
     else has_listed = true;
@@ -220,18 +220,18 @@ long mounted_create_memory(unsigned flags) {
 
 static struct mounted_file *memory_of(int descriptor) {
     struct mounted_file *f = file_of(descriptor);
-    return f != NULL && f->kind == MOUNT_MEMORY ? f : NULL;
+    return f != nullptr && f->kind == MOUNT_MEMORY ? f : nullptr;
 }
 
 long mounted_write(int descriptor, const void *bytes, size_t size, long offset) {
     struct mounted_file *f = memory_of(descriptor);
-    if (f == NULL) return from_libc(pwrite(descriptor, bytes, size, offset));
+    if (f == nullptr) return from_libc(pwrite(descriptor, bytes, size, offset));
     return write_at(f, bytes, size, offset);
 }
 
 long mounted_truncate(int descriptor, long size) {
     struct mounted_file *f = memory_of(descriptor);
-    if (f == NULL) return from_libc(ftruncate(descriptor, size));
+    if (f == nullptr) return from_libc(ftruncate(descriptor, size));
     const long error = REAL(ftruncate, f->real, size);
     if (error == 0) f->status.st_size = size;
     return error;
@@ -239,19 +239,19 @@ long mounted_truncate(int descriptor, long size) {
 
 /* After this error, posix_fallocate() writes zeros. */
 long mounted_allocate(int descriptor, int mode, long offset, long size) {
-    if (memory_of(descriptor) != NULL) return -EOPNOTSUPP;
+    if (memory_of(descriptor) != nullptr) return -EOPNOTSUPP;
     return from_libc(fallocate(descriptor, mode, offset, size));
 }
 
 long mounted_sync(int descriptor) {
-    return memory_of(descriptor) != NULL ? 0 : from_libc(fsync(descriptor));
+    return memory_of(descriptor) != nullptr ? 0 : from_libc(fsync(descriptor));
 }
 
 /* ---- paths ---- */
 
 struct location {
-    const struct mount *mount; /* NULL: it is on the disk. */
-    const char *link_target;   /* NULL: it is no link. */
+    const struct mount *mount; /* nullptr: it is on the disk. */
+    const char *link_target;   /* nullptr: it is no link. */
     char path[PATH_MAX];       /* It is absolute, and empty for the root. */
     char real[2 * PATH_MAX];
 };
@@ -286,16 +286,16 @@ static void name_own_process(char path[PATH_MAX]) {
 /* Returns true if a mount covers the name. The working directory is always on the disk. */
 static bool locate(int directory, const char *name, struct location *out) {
     const struct mounted_file *base = file_of(directory);
-    out->mount = NULL;
-    out->link_target = NULL;
+    out->mount = nullptr;
+    out->link_target = nullptr;
     out->path[0] = 0;
-    if (name == NULL || (name[0] != '/' && base == NULL)) return false;
+    if (name == nullptr || (name[0] != '/' && base == nullptr)) return false;
     if (name[0] != '/') stpcpy(out->path, base->path);
     if (!append_components(out->path, name)) return false;
     name_own_process(out->path);
     const struct mount *m = mounts;
-    while (m != NULL && !is_within(out->path, m->path)) m = m->next;
-    if (m == NULL || (m->kind == MOUNT_DESCRIPTORS && strcmp(out->path, m->path) != 0))
+    while (m != nullptr && !is_within(out->path, m->path)) m = m->next;
+    if (m == nullptr || (m->kind == MOUNT_DESCRIPTORS && strcmp(out->path, m->path) != 0))
         return false;
     out->mount = m;
     if (m->kind == MOUNT_REAL)
@@ -303,7 +303,7 @@ static bool locate(int directory, const char *name, struct location *out) {
     if (m->kind != MOUNT_LINK) return true;
     locate(AT_FDCWD, m->source, out);
     out->link_target = m->source;
-    return out->mount != NULL;
+    return out->mount != nullptr;
 }
 
 static long stat_location(const struct location *at, struct stat *out) {
@@ -332,17 +332,17 @@ static long open_text(const struct mount *m) {
 }
 
 static bool is_within_any(const char *path, const char *const *directories) {
-    while (*directories != NULL && !is_within(path, *directories)) directories++;
-    return *directories != NULL;
+    while (*directories != nullptr && !is_within(path, *directories)) directories++;
+    return *directories != nullptr;
 }
 
 /* A real directory that the program cannot see may hold a library that it needs. The program's home directory is the
  * root. Every machine has the top-level directories, and servers create their own below /var and /run, so those do not count. */
 static void note_hidden_directory(const char *name) {
-    static const char *const of_data[] = {"/var", "/run", NULL};
+    static const char *const of_data[] = {"/var", "/run", nullptr};
     char real[2 * PATH_MAX];
     struct stat status;
-    if (name[0] != '/' || strchr(name + 1, '/') == NULL || is_within_any(name, of_data)) return;
+    if (name[0] != '/' || strchr(name + 1, '/') == nullptr || is_within_any(name, of_data)) return;
     const int start = snprintf(real, sizeof real, "the real directory ");
     snprintf(real + start, sizeof real - (size_t)start, "%s%s", name[1] == '.' ? real_home : "",
              name);
@@ -351,9 +351,9 @@ static void note_hidden_directory(const char *name) {
 
 /* Returns the result of a call that has looked for the name on the disk. */
 static long from_disk(const char *name, long result) {
-    static const char *const of_system[] = {"/proc", "/sys", "/dev", "/etc", NULL};
+    static const char *const of_system[] = {"/proc", "/sys", "/dev", "/etc", nullptr};
     result = from_libc(result);
-    if (result != -ENOENT || name == NULL || is_within(name, "/dev/shm") ||
+    if (result != -ENOENT || name == nullptr || is_within(name, "/dev/shm") ||
         strncmp(name, "/etc/ld.so.", strlen("/etc/ld.so.")) == 0)
         return result;
     if (is_within_any(name, of_system)) link_withhold(name);
@@ -389,8 +389,8 @@ bool mounted_implies_directory(const char *path) {
     for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++)
         if (is_within(usual[i], path)) return true;
     const struct mount *m = mounts;
-    while (m != NULL && !is_within(m->path + 1, path)) m = m->next;
-    return m != NULL;
+    while (m != nullptr && !is_within(m->path + 1, path)) m = m->next;
+    return m != nullptr;
 }
 
 void mounted_note_directory(const char *path) {
@@ -402,10 +402,10 @@ void mounted_note_directory(const char *path) {
 
 static bool is_link(const struct location *at) {
     static const char descriptors[] = "/proc/self/fd/";
-    if (strncmp(at->path, descriptors, strlen(descriptors)) != 0) return at->link_target != NULL;
+    if (strncmp(at->path, descriptors, strlen(descriptors)) != 0) return at->link_target != nullptr;
     char *end;
     const long number = strtol(at->path + strlen(descriptors), &end, 10);
-    return *end == 0 && description_of((int)number) != NULL;
+    return *end == 0 && description_of((int)number) != nullptr;
 }
 
 /* This result of stat_name() leaves a name to the disk. */
@@ -421,10 +421,10 @@ static long stat_name(int directory, const char *name, struct stat *out, int fla
 }
 
 long mounted_stat(int directory, const char *name, struct stat *out, int flags) {
-    if (name == NULL && !(flags & AT_EMPTY_PATH)) return -EFAULT;
-    if (name == NULL) name = "";
+    if (name == nullptr && !(flags & AT_EMPTY_PATH)) return -EFAULT;
+    if (name == nullptr) name = "";
     const bool is_empty = name[0] == 0;
-    if (is_empty && file_of(directory) != NULL) return mounted_fstat(directory, out);
+    if (is_empty && file_of(directory) != nullptr) return mounted_fstat(directory, out);
     const long result = is_empty ? ON_DISK : stat_name(directory, name, out, flags);
     return result == ON_DISK ? from_disk(name, fstatat(directory, name, out, flags)) : result;
 }
@@ -441,7 +441,7 @@ long mounted_statfs(const char *name, struct statfs *out) {
 
 long mounted_read_link(int directory, const char *name, char *out, size_t size) {
     struct location at;
-    if (!locate(directory, name, &at) || at.link_target == NULL) {
+    if (!locate(directory, name, &at) || at.link_target == nullptr) {
         const long error = mounted_access(directory, name, F_OK);
         return error < 0 ? error : -EINVAL;
     }

@@ -22,7 +22,7 @@ void mount_add(enum mount_kind, const char *path, const char *source);
 /* Adds a MOUNT_TEXT that may contain zeros. It keeps the bytes. */
 void mount_add_bytes(const char *path, const char *bytes, size_t size);
 void mounted_set_real_home(const char *path); /* The path appears only in reports. */
-/* Returns the descriptor of Linux, or -1 if the description is NULL or not of a mounted file. */
+/* Returns the descriptor of Linux, or -1 if the description is nullptr or not of a mounted file. */
 int mounted_file_descriptor(const struct description *);
 bool mounted_has_listed(void); /* True once the program has read a real directory. */
 bool mounted_covers(int directory, const char *name);

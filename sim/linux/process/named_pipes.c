@@ -38,7 +38,7 @@ struct end {
 
 static uint64_t count_ends(const struct fifo *f, bool (*has_kind)(const struct description *)) {
     uint64_t count = 0;
-    for (const struct end *e = f->ends; e != NULL; e = e->next) count += has_kind(e->description);
+    for (const struct end *e = f->ends; e != nullptr; e = e->next) count += has_kind(e->description);
     return count;
 }
 
@@ -55,7 +55,7 @@ static bool has_met_peer(const struct end *e) {
 }
 
 static void announce(const struct fifo *f, uint32_t events) {
-    for (const struct end *e = f->ends; e != NULL; e = e->next)
+    for (const struct end *e = f->ends; e != nullptr; e = e->next)
         readiness_announce(e->description, events);
 }
 
@@ -120,7 +120,7 @@ static uint32_t events_of(const struct description *d) {
 /* ---- the life of an end ---- */
 
 static void free_if_unused(struct fifo *f) {
-    if (f->ends != NULL) return;
+    if (f->ends != nullptr) return;
     struct fifo **link = &fifos;
     while (*link != f) link = &(*link)->next;
     *link = f->next;
@@ -130,7 +130,7 @@ static void free_if_unused(struct fifo *f) {
 
 static void close_end(const struct description *d) {
     const struct end *e = d->state;
-    assert(e->fifo != NULL); /* The descriptor of the file was free for it. */
+    assert(e->fifo != nullptr); /* The descriptor of the file was free for it. */
     struct end **link = &e->fifo->ends;
     while (*link != e) link = &(*link)->next;
     *link = e->next;
@@ -147,8 +147,8 @@ static const struct waitable end_type = {S_IFIFO | 0600, read_fifo, write_fifo,
 
 static struct fifo *fifo_of(struct description *file) {
     struct fifo *f = fifos;
-    while (f != NULL && f->file->id != file->id) f = f->next;
-    if (f != NULL) return f;
+    while (f != nullptr && f->file->id != file->id) f = f->next;
+    if (f != nullptr) return f;
     f = process_allocate(sizeof *f);
     f->file = file;
     f->next = fifos;
@@ -185,8 +185,8 @@ static long open_end(struct fifo *f, int flags) {
 }
 
 long named_pipes_finish_open(long descriptor, int flags) {
-    struct description *file = descriptor >= 0 ? description_of((int)descriptor) : NULL;
-    if (file == NULL || file->kind != DESCRIPTION_FILE || (flags & O_PATH) ||
+    struct description *file = descriptor >= 0 ? description_of((int)descriptor) : nullptr;
+    if (file == nullptr || file->kind != DESCRIPTION_FILE || (flags & O_PATH) ||
         !S_ISFIFO(link_change_attributes(file->id, (struct file_attributes){0}).mode))
         return descriptor;
     if (node_link->role == LINK_CLIENT)

@@ -22,10 +22,10 @@ static void unsupported(const char *call, const char *advice) {
         advice =
             "a program cannot start another one; list the call under absent-calls if it may fail";
     link_not_simulated("makes the unsupported call %s; %s", call,
-                       advice != NULL ? advice : "list it under absent-calls if it may fail");
+                       advice != nullptr ? advice : "list it under absent-calls if it may fail");
 }
 
-_Noreturn static void shortage(const char *purpose) {
+[[noreturn]] static void shortage(const char *purpose) {
     link_not_simulated("has no memory to %s", purpose);
 }
 
@@ -54,7 +54,7 @@ void __assert_fail(const char *expression, const char *file, unsigned line, cons
 
 void *process_allocate(size_t size) {
     void *memory = calloc(1, size);
-    if (memory == NULL) shortage("serve a call");
+    if (memory == nullptr) shortage("serve a call");
     return memory;
 }
 

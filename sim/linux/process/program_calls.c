@@ -35,7 +35,7 @@ static bool is_absent[CALLS_MAX];
 void program_calls_remove(const char *name) {
     for (long number = 0; number < CALLS_MAX; number++) {
         const char *known = system_call_name(number);
-        if (known == NULL || strcmp(known, name) != 0) continue;
+        if (known == nullptr || strcmp(known, name) != 0) continue;
         is_absent[number] = true;
         return;
     }
@@ -128,7 +128,7 @@ static void note_refusal(long number, const union argument a[6], long error) {
     const char *name = system_call_name(number);
     if (number == SYS_fork || number == SYS_execve) link_withhold("the start of another program");
     else if (number == SYS_socket && N(0) == AF_INET6) link_withhold("IPv6");
-    else if (name != NULL && snprintf(text, sizeof text, "%s()", name) > 0) link_withhold(text);
+    else if (name != nullptr && snprintf(text, sizeof text, "%s()", name) > 0) link_withhold(text);
 }
 
 /* .NET doubles a loop of getcpu() until it lasts a microsecond, and starts its next loop (program_clocks.c) at that

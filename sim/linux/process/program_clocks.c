@@ -99,7 +99,7 @@ static const struct vdso headers = {
 /* clang-format on */
 
 uint64_t program_clocks_map(void) {
-    const char *const functions[SYMBOLS] = {NULL, vdso_clock_gettime, vdso_gettimeofday, vdso_time};
+    const char *const functions[SYMBOLS] = {nullptr, vdso_clock_gettime, vdso_gettimeofday, vdso_time};
     const long address = memory_map(0, VDSO_SIZE + PAGE_BYTES, PROT_READ | PROT_WRITE | PROT_EXEC,
                                     MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     if (address < 0) link_cannot_start("cannot map the clocks: %s", strerror((int)-address));

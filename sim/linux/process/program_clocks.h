@@ -3,7 +3,6 @@
 #ifndef PROGRAM_CLOCKS_H
 #define PROGRAM_CLOCKS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <time.h>
 

@@ -29,7 +29,7 @@ static void describe_dials(struct text *t, uint64_t nodes) {
 }
 
 static void describe_ports(struct text *t) {
-    for (const struct socket *s = sockets; s != NULL; s = s->next) {
+    for (const struct socket *s = sockets; s != nullptr; s = s->next) {
         const bool is_udp = s->type == SOCK_DGRAM && s->phase == SOCKET_FRESH && s->local.port != 0;
         if (s->phase != SOCKET_LISTENING && !is_udp) continue;
         if (t->length > 0) text_add(t, ", ");
@@ -46,8 +46,8 @@ static void describe_ports(struct text *t) {
 
 static void describe_silence(struct text *t, uint64_t nodes) {
     uint64_t peers = 0;
-    for (const struct socket *s = sockets; s != NULL; s = s->next)
-        if (s->phase == SOCKET_OPEN && s->description != NULL &&
+    for (const struct socket *s = sockets; s != nullptr; s = s->next)
+        if (s->phase == SOCKET_OPEN && s->description != nullptr &&
             s->stream.silent_until_us > kernel_host->now_us)
             peers |= UINT64_C(1) << address_node(s->peer.address);
     peers &= nodes;
@@ -71,12 +71,12 @@ static void describe_peers(struct text *t) {
 static void describe_troubles(struct text *t) {
     describe_peers(t);
     const struct task *task = tasks;
-    while (task != NULL && !task_keeps_polling(task)) task = task->next;
-    if (task == NULL) return;
+    while (task != nullptr && !task_keeps_polling(task)) task = task->next;
+    if (task == nullptr) return;
     const char *function = symbols_function_at((uint64_t)task->registers.general[REG_RIP]);
     text_add(t, "%shas a thread that has been in a busy loop for %llu s, now in %s",
              t->length > 0 ? ", and " : "", (unsigned long long)task->thread->polled_us / 1000000,
-             function != NULL ? function : "a function without a name");
+             function != nullptr ? function : "a function without a name");
 }
 
 /* ---- a core file ---- */
@@ -107,7 +107,7 @@ static void add_thread_note(const struct task *task) {
 /* A debugger begins in the first thread, which should be the one that has ended the program. */
 static void write_core_notes(void) {
     for (int is_current = 1; is_current >= 0; is_current--)
-        for (const struct task *task = tasks; task != NULL; task = task->next)
+        for (const struct task *task = tasks; task != nullptr; task = task->next)
             if ((task->thread == scheduler_current) == is_current) add_thread_note(task);
     add_note(NT_AUXV, program_vector.iov_base, program_vector.iov_len);
 }

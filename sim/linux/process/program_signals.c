@@ -63,21 +63,21 @@ static bool interrupt(struct task *task, int number) {
 
 static void announce_to_descriptors(void) {
     for (int i = 0; i < descriptor_range.limit; i++)
-        if (readiness_state(description_of(i), &signalfd_type) != NULL)
+        if (readiness_state(description_of(i), &signalfd_type) != nullptr)
             readiness_announce(description_of(i), POLLIN);
 }
 
 void signals_send_to_process(int number) {
     process_pending |= set_of(number);
-    for (struct task *task = tasks; task != NULL; task = task->next)
+    for (struct task *task = tasks; task != nullptr; task = task->next)
         if (interrupt(task, number)) return;
     announce_to_descriptors();
 }
 
 long signals_send_to_task(int id, int number) {
     struct task *task = tasks;
-    while (task != NULL && task->id != id) task = task->next;
-    if (task == NULL) return -ESRCH;
+    while (task != nullptr && task->id != id) task = task->next;
+    if (task == nullptr) return -ESRCH;
     if (number <= 0 || number > SIGNAL_MAX) return number == 0 ? 0 : -EINVAL;
     task->pending |= set_of(number);
     if (!interrupt(task, number)) announce_to_descriptors();
@@ -86,7 +86,7 @@ long signals_send_to_task(int id, int number) {
 
 void signals_withdraw(int id, int number) {
     if (id == 0) process_pending &= ~set_of(number);
-    for (struct task *task = tasks; task != NULL; task = task->next)
+    for (struct task *task = tasks; task != nullptr; task = task->next)
         if (task->id == id) task->pending &= ~set_of(number);
 }
 
@@ -108,12 +108,12 @@ long signals_after_write(int flags, long result) {
 struct frame {
     ucontext_t context;
     siginfo_t info;
-    _Alignas(64) char vectors[VECTORS_SIZE];
+    alignas(64) char vectors[VECTORS_SIZE];
 };
 
-_Noreturn static void die(int number, const char *function) {
+[[noreturn]] static void die(int number, const char *function) {
     page_cache_write_back();
-    link_end(CALL(LINK_KILLED, .number = (uint64_t)number), "%s", function != NULL ? function : "");
+    link_end(CALL(LINK_KILLED, .number = (uint64_t)number), "%s", function != nullptr ? function : "");
 }
 
 static bool is_on_signal_stack(const struct task *task) {
@@ -128,7 +128,7 @@ static void enter_handler(struct task *task, const siginfo_t *info) {
     uint64_t top = (uint64_t)r[REG_RSP] - RED_ZONE;
     if ((action->flags & SA_ONSTACK) && task->signal_stack.ss_size > 0 && !is_on_signal_stack(task))
         top = (uint64_t)task->signal_stack.ss_sp + task->signal_stack.ss_size;
-    struct frame *frame = (struct frame *)(top - top % _Alignof(struct frame)) - 1;
+    struct frame *frame = (struct frame *)(top - top % alignof(struct frame)) - 1;
     frame->info = *info;
     frame->context = (ucontext_t){
         .uc_stack = task->signal_stack,
@@ -163,7 +163,7 @@ void signals_deliver_pending(void) {
     siginfo_t info;
     for (int number; (number = take_pending(task, ~task->blocked | set_of(SIGKILL), &info)) != 0;) {
         if (is_ignored(number)) continue;
-        if (actions[number].handler == HANDLER_DEFAULT) die(number, NULL);
+        if (actions[number].handler == HANDLER_DEFAULT) die(number, nullptr);
         enter_handler(task, &info);
     }
     if (task->has_call_mask) task->blocked = task->blocked_after_call;
@@ -206,7 +206,7 @@ bool signals_restart(long call, int descriptor) {
 
 void signals_mask_call(const uint64_t *mask) {
     struct task *task = task_current();
-    if (mask == NULL) return;
+    if (mask == nullptr) return;
     task->has_call_mask = true;
     task->blocked_after_call = task->blocked;
     task->blocked = *mask;
@@ -230,11 +230,11 @@ long signals_pause(void) { return sleep_until(DEADLINE_NEVER); }
 long signals_sleep(clockid_t clock, int flags, const struct timespec *duration,
                    struct timespec *remaining) {
     if (flags & TIMER_ABSTIME) return sleep_until(clocks_deadline_at(clock, duration));
-    if (duration == NULL || !clocks_is_valid_time(duration)) return -EINVAL;
+    if (duration == nullptr || !clocks_is_valid_time(duration)) return -EINVAL;
     const uint64_t deadline_us = clocks_deadline_after(duration);
     if (sleep_until(deadline_us) == 0) return 0;
 
-    if (remaining != NULL) *remaining = time_until(deadline_us);
+    if (remaining != nullptr) *remaining = time_until(deadline_us);
     return -EINTR;
 }
 
@@ -242,9 +242,9 @@ long signals_sleep(clockid_t clock, int flags, const struct timespec *duration,
 long signals_select(const union argument a[6]) {
     struct timespec *timeout = a[4].at;
     const uint64_t deadline_us = clocks_deadline_after(timeout);
-    if (a[5].at != NULL) signals_mask_call(*(const uint64_t **)a[5].at);
+    if (a[5].at != nullptr) signals_mask_call(*(const uint64_t **)a[5].at);
     const long result = system_call_serve(SYS_pselect6, a);
-    if (timeout != NULL) *timeout = time_until(deadline_us);
+    if (timeout != nullptr) *timeout = time_until(deadline_us);
     return result;
 }
 
@@ -264,7 +264,7 @@ long signals_await(const uint64_t *wanted, siginfo_t *out, const struct timespec
     task->awaited = set;
     const long slept = first_pending(task, set) == 0 ? sleep_until(deadline_us) : 0;
     task->awaited = 0;
-    const int number = take_pending(task, set, out != NULL ? out : &(siginfo_t){0});
+    const int number = take_pending(task, set, out != nullptr ? out : &(siginfo_t){0});
     if (number == 0) return slept < 0 ? slept : -EAGAIN;
     return number;
 }
@@ -303,7 +303,7 @@ static const struct waitable signalfd_type = {
 long signals_open_descriptor(int descriptor, const uint64_t *set, int flags) {
     if (descriptor == -1) descriptor = readiness_open(&signalfd_type, sizeof *set, O_RDWR | flags);
     uint64_t *state = readiness_state(description_of(descriptor), &signalfd_type);
-    if (state == NULL) return -EINVAL;
+    if (state == nullptr) return -EINVAL;
     *state = *set;
     return descriptor;
 }
@@ -312,10 +312,10 @@ long signals_open_descriptor(int descriptor, const uint64_t *set, int flags) {
 
 long signals_set_action(int number, const struct action *wanted, struct action *out) {
     if (number < 1 || number > SIGNAL_MAX) return -EINVAL;
-    if (wanted != NULL && (number == SIGKILL || number == SIGSTOP)) return -EINVAL;
+    if (wanted != nullptr && (number == SIGKILL || number == SIGSTOP)) return -EINVAL;
     const struct action old = actions[number];
-    if (wanted != NULL) actions[number] = *wanted;
-    if (out != NULL) *out = old;
+    if (wanted != nullptr) actions[number] = *wanted;
+    if (out != nullptr) *out = old;
     return 0;
 }
 
@@ -327,11 +327,11 @@ long signals_report_pending(uint64_t *out) {
 long signals_set_mask(int how, const uint64_t *set, uint64_t *out) {
     struct task *task = task_current();
     const uint64_t old = task->blocked;
-    if (set != NULL && how == SIG_BLOCK) task->blocked |= *set;
-    else if (set != NULL && how == SIG_UNBLOCK) task->blocked &= ~*set;
-    else if (set != NULL && how == SIG_SETMASK) task->blocked = *set;
-    else if (set != NULL) return -EINVAL;
-    if (out != NULL) *out = old;
+    if (set != nullptr && how == SIG_BLOCK) task->blocked |= *set;
+    else if (set != nullptr && how == SIG_UNBLOCK) task->blocked &= ~*set;
+    else if (set != nullptr && how == SIG_SETMASK) task->blocked = *set;
+    else if (set != nullptr) return -EINVAL;
+    if (out != nullptr) *out = old;
     return 0;
 }
 
@@ -339,7 +339,7 @@ long signals_set_stack(const stack_t *wanted, stack_t *out) {
     struct task *task = task_current();
     stack_t old = task->signal_stack;
     old.ss_flags = old.ss_size == 0 ? SS_DISABLE : is_on_signal_stack(task) ? SS_ONSTACK : 0;
-    if (wanted != NULL) task->signal_stack = wanted->ss_flags & SS_DISABLE ? (stack_t){0} : *wanted;
-    if (out != NULL) *out = old;
+    if (wanted != nullptr) task->signal_stack = wanted->ss_flags & SS_DISABLE ? (stack_t){0} : *wanted;
+    if (out != nullptr) *out = old;
     return 0;
 }

@@ -35,7 +35,7 @@ long signals_pause(void);
 long signals_sleep(clockid_t clock, int flags, const struct timespec *duration,
                    struct timespec *remaining);
 long signals_select(const union argument a[6]);
-/* These precede or follow a call of the kernel. The mask, which may be NULL, holds until that call ends. */
+/* These precede or follow a call of the kernel. The mask, which may be nullptr, holds until that call ends. */
 void signals_mask_call(const uint64_t *mask);
 long signals_after_write(int flags, long result);
 long signals_after_futex(int command, long result);

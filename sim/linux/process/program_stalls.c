@@ -53,5 +53,5 @@ void stalls_reach_call(long number) {
 
 void stalls_reach_lock(uint64_t return_address) {
     const char *caller = symbols_function_at(return_address);
-    reach(caller != NULL ? caller : "a lock", true);
+    reach(caller != nullptr ? caller : "a lock", true);
 }

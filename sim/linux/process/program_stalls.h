@@ -2,7 +2,6 @@
 #ifndef PROGRAM_STALLS_H
 #define PROGRAM_STALLS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 void stalls_begin_event(void);

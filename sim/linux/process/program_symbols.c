@@ -22,7 +22,7 @@ static struct code {
     const Elf64_Ehdr *header;
     const Elf64_Shdr *sections;
     struct elf_table table;
-    Elf64_Sym *go_symbols; /* NULL, unless `table` has them. */
+    Elf64_Sym *go_symbols; /* nullptr, unless `table` has them. */
     size_t breakpoint_count;
     uint64_t breakpoints[BREAKPOINTS_MAX];
     uint8_t originals[BREAKPOINTS_MAX]; /* The bytes that they replace. */
@@ -58,7 +58,7 @@ static bool takes_lock(const char *name) {
 }
 
 static void find_table(struct code *c) {
-    const Elf64_Ehdr *header = NULL;
+    const Elf64_Ehdr *header = nullptr;
     c->sections = elf_sections(&c->file, &header);
     c->header = header;
     struct elf_table table; /* A full table includes the dynamic one, and is longer. */
@@ -102,7 +102,7 @@ static void examine(struct code *c) {
     c->is_examined = true;
     find_table(c);
     use_go_table(c);
-    const bool may_stall = c->go_symbols == NULL || node_link->settings.has_linux_kernel;
+    const bool may_stall = c->go_symbols == nullptr || node_link->settings.has_linux_kernel;
     for (size_t i = 0; i < c->table.count; i++) {
         const uint64_t address = address_of(c, &c->table.symbols[i]);
         if (address == 0) continue;
@@ -115,22 +115,22 @@ static void examine(struct code *c) {
 }
 
 void symbols_examine_all(void) {
-    for (struct code *c = codes; c != NULL; c = c->next) examine(c);
+    for (struct code *c = codes; c != nullptr; c = c->next) examine(c);
 }
 
 static struct code *code_at(uint64_t address) {
     struct code *c = codes;
-    while (c != NULL && address - c->address >= c->size) c = c->next;
-    if (c != NULL) examine(c);
+    while (c != nullptr && address - c->address >= c->size) c = c->next;
+    if (c != nullptr) examine(c);
     return c;
 }
 
 const char *symbols_function_at(uint64_t address) {
     struct named_address *known = &cache[address % NAMES_CACHED];
     if (known->address == address) return known->name;
-    *known = (struct named_address){address, NULL};
+    *known = (struct named_address){address, nullptr};
     const struct code *c = code_at(address);
-    for (size_t i = 0; c != NULL && i < c->table.count && known->name == NULL; i++)
+    for (size_t i = 0; c != nullptr && i < c->table.count && known->name == nullptr; i++)
         if (address - address_of(c, &c->table.symbols[i]) < c->table.symbols[i].st_size)
             known->name = elf_name_of(&c->table, &c->table.symbols[i]);
     return known->name;
@@ -141,7 +141,7 @@ const char *symbols_function_at(uint64_t address) {
 void breakpoints_arm(bool are_armed) {
     if (are_armed ? are_all_armed : !is_any_armed) return;
     are_all_armed = is_any_armed = are_armed;
-    for (struct code *c = codes; c != NULL; c = c->next) {
+    for (struct code *c = codes; c != nullptr; c = c->next) {
         examine(c);
         for (size_t i = 0; i < c->breakpoint_count; i++)
             *(uint8_t *)c->breakpoints[i] = are_armed ? BREAKPOINT_INSTRUCTION : c->originals[i];
@@ -150,7 +150,7 @@ void breakpoints_arm(bool are_armed) {
 
 bool breakpoints_include(uint64_t address) {
     const struct code *c = code_at(address);
-    for (size_t i = 0; c != NULL && i < c->breakpoint_count; i++)
+    for (size_t i = 0; c != nullptr && i < c->breakpoint_count; i++)
         if (c->breakpoints[i] == address) return true;
     return false;
 }
@@ -208,13 +208,13 @@ static bool overlaps(const struct code *c, uint64_t address, size_t size) {
  * first breakpoint, but afterwards the protection could keep us from removing one. */
 void symbols_protect(uint64_t address, size_t size) {
     bool is_examined = false;
-    for (const struct code *c = codes; c != NULL; c = c->next)
+    for (const struct code *c = codes; c != nullptr; c = c->next)
         is_examined |= c->is_examined && overlaps(c, address, size);
     if (is_examined) symbols_forget(address, size);
 }
 
 void symbols_forget(uint64_t address, size_t size) {
-    for (struct code **link = &codes, *c; (c = *link) != NULL;) {
+    for (struct code **link = &codes, *c; (c = *link) != nullptr;) {
         if (!overlaps(c, address, size)) {
             link = &c->next;
             continue;

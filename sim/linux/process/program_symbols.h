@@ -3,7 +3,6 @@
 #ifndef PROGRAM_SYMBOLS_H
 #define PROGRAM_SYMBOLS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -14,9 +13,9 @@ void symbols_forget(uint64_t address, size_t size);
 void symbols_protect(uint64_t address, size_t size);
 /* From then on, the locks of a mutex and the selects of Go are counted (call_counter.h). */
 void symbols_examine_all(void);
-/* The name of a function whose calls cannot be counted, or NULL. */
+/* The name of a function whose calls cannot be counted, or nullptr. */
 extern const char *symbols_uncounted;
-const char *symbols_function_at(uint64_t address); /* NULL: it has no name. */
+const char *symbols_function_at(uint64_t address); /* nullptr: it has no name. */
 
 void breakpoints_arm(bool are_armed);
 bool breakpoints_include(uint64_t address);

@@ -11,7 +11,7 @@ struct task {
     struct registers registers;
     struct thread *thread;
     int id;
-    int *cleared_at_exit; /* May be NULL. */
+    int *cleared_at_exit; /* May be nullptr. */
     /* Sets of signals, in which bit 0 is signal 1. */
     uint64_t blocked, pending, awaited;
     uint64_t blocked_after_call; /* With has_call_mask, as in ppoll(). */
@@ -35,7 +35,7 @@ uint32_t task_prolong_poll(void); /* See kernel_hooks.h. */
 /* These are system calls of the current task. */
 long task_clone(const union argument a[6]);
 long task_exit(int status);
-_Noreturn void task_exit_process(int status);
+[[noreturn]] void task_exit_process(int status);
 long task_clear_at_exit(int *word);
 long task_use_thread_pointer(int operation, union argument pointer);
 

@@ -62,13 +62,13 @@ void program_timers_expire(void) {
 static struct timer *find_sender(int task, int signal) {
     for (struct timer *t = timers; t < end; t++)
         if (t->is_in_flight && t->task == task && t->signal == signal) return t;
-    return NULL;
+    return nullptr;
 }
 
 bool program_timers_take_signal(int task, siginfo_t *info) {
     const int signal = info->si_signo;
     struct timer *t = find_sender(task, signal);
-    if (t == NULL) return false;
+    if (t == nullptr) return false;
     if (t->expiries > 0) count_expiries(t); /* Otherwise the timer has been set again meanwhile. */
     t->overruns = t->expiries > 0 ? (int)MIN(t->expiries - 1, INT_MAX) : 0;
     t->expiries = 0;
@@ -77,7 +77,7 @@ bool program_timers_take_signal(int task, siginfo_t *info) {
     info->si_timerid = t < created ? 0 : (int)(t - created);
     info->si_overrun = t < created ? 0 : t->overruns;
     info->si_value = t->value;
-    return find_sender(task, signal) != NULL;
+    return find_sender(task, signal) != nullptr;
 }
 
 /* ---- settings ---- */
@@ -122,13 +122,13 @@ long program_timers_exchange_interval(int which, const struct itimerval *wanted,
                                       struct itimerval *old) {
     if (which < 0 || which >= INTERVAL_TIMERS) return -EINVAL;
     const struct itimerspec previous = setting_of(&timers[which]);
-    if (wanted != NULL) {
+    if (wanted != nullptr) {
         struct itimerspec setting;
         TIMEVAL_TO_TIMESPEC(&wanted->it_value, &setting.it_value);
         TIMEVAL_TO_TIMESPEC(&wanted->it_interval, &setting.it_interval);
         if (arm(&timers[which], false, setting) < 0) return -EINVAL;
     }
-    if (old == NULL) return 0;
+    if (old == nullptr) return 0;
     TIMESPEC_TO_TIMEVAL(&old->it_value, &previous.it_value);
     TIMESPEC_TO_TIMEVAL(&old->it_interval, &previous.it_interval);
     return 0;
@@ -146,7 +146,7 @@ long program_timers_create(clockid_t clock, const struct sigevent *event, int *i
     if (clock != CLOCK_REALTIME && clock != CLOCK_MONOTONIC && clock != CLOCK_BOOTTIME &&
         clock != CLOCK_TAI && !program_clocks_is_cpu(clock))
         return -EINVAL;
-    if (event != NULL && !is_valid_event(event)) return -EINVAL;
+    if (event != nullptr && !is_valid_event(event)) return -EINVAL;
     struct timer *t = created;
     while (t < end && t->exists) t++;
     if (t == created + TIMERS_MAX) return kernel_fail_at_limit(EAGAIN, "256 timers");
@@ -157,7 +157,7 @@ long program_timers_create(clockid_t clock, const struct sigevent *event, int *i
                         .signal = SIGALRM,
                         .value.sival_int = *id,
                         .deadline_us = DEADLINE_NEVER};
-    if (event == NULL) return 0;
+    if (event == nullptr) return 0;
     t->signal = event->sigev_notify != SIGEV_NONE ? event->sigev_signo : 0;
     t->task = event->sigev_notify == SIGEV_THREAD_ID ? event->_sigev_un._tid : 0;
     t->value = event->sigev_value;
@@ -168,10 +168,10 @@ static bool exists(int id) { return id >= 0 && id < TIMERS_MAX && created[id].ex
 
 long program_timers_set(int id, int flags, const struct itimerspec *wanted,
                         struct itimerspec *old) {
-    if (!exists(id) || wanted == NULL) return -EINVAL;
+    if (!exists(id) || wanted == nullptr) return -EINVAL;
     const struct itimerspec previous = setting_of(&created[id]);
     const long error = arm(&created[id], flags & TIMER_ABSTIME, *wanted);
-    if (error == 0 && old != NULL) *old = previous;
+    if (error == 0 && old != nullptr) *old = previous;
     return error;
 }
 
@@ -188,7 +188,7 @@ long program_timers_delete(int id) {
     struct timer *t = &created[id];
     const bool was_in_flight = t->is_in_flight;
     t->exists = t->is_in_flight = false;
-    if (was_in_flight && find_sender(t->task, t->signal) == NULL)
+    if (was_in_flight && find_sender(t->task, t->signal) == nullptr)
         signals_withdraw(t->task, t->signal);
     return arm(t, false, (struct itimerspec){{0, 0}, {0, 0}});
 }

@@ -6,7 +6,6 @@
 #define PROGRAM_TIMERS_H
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/time.h>
 #include <time.h>

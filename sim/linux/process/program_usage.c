@@ -27,7 +27,7 @@ static void read_line(struct memory_map *m, const char *line) {
     if (*line >= 'A' && *line <= 'Z') {
         if (m->is_in_program && (!strncmp(line, "Anonymous:", strlen("Anonymous:")) ||
                                  !strncmp(line, "Swap:", strlen("Swap:"))))
-            m->touched += KIB * strtoull(strchr(line, ':') + 1, NULL, 10);
+            m->touched += KIB * strtoull(strchr(line, ':') + 1, nullptr, 10);
         return;
     }
     const uint64_t begin = strtoull(line, &rest, 16);
@@ -62,7 +62,7 @@ static struct memory_map read_memory_map(void) {
 
 void program_usage_measure(struct usage *u) {
     const struct memory_map m = read_memory_map();
-    for (const struct task *task = tasks; task != NULL; task = task->next)
+    for (const struct task *task = tasks; task != nullptr; task = task->next)
         u->amounts[RESOURCE_THREADS]++;
     u->amounts[RESOURCE_SOCKETS] = sockets_count_open();
     u->amounts[RESOURCE_DESCRIPTORS] = descriptors_count();

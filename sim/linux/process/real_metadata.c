@@ -18,7 +18,7 @@ enum { FILE_TIME = 1704067200 }; /* That is 2024-01-01, a year before the simula
 
 static bool has_suffix(const char *path, const char *suffix) {
     const char *dot = strrchr(path, '.');
-    return dot != NULL && strcmp(dot, suffix) == 0;
+    return dot != nullptr && strcmp(dot, suffix) == 0;
 }
 
 /* ---- the status of a file ---- */
@@ -40,7 +40,7 @@ static ino_t number_inode(const struct stat *real) {
     struct inode *inode = process_allocate(sizeof *inode);
     *inode = (struct inode){real->st_dev, real->st_ino, 0};
     struct inode **found = (struct inode **)tsearch(inode, &tree, compare_inodes);
-    if (found == NULL) link_not_simulated("has no memory to number a file");
+    if (found == nullptr) link_not_simulated("has no memory to number a file");
     if (*found == inode) inode->number = ++count;
     else free(inode);
     return (*found)->number;
@@ -77,11 +77,11 @@ unsigned char real_metadata_type(const char *path) {
  * source instead of a time (PEP 552). */
 uint32_t real_metadata_source_time(const char *path, int real_file) {
     static const char cache[] = "/__pycache__/";
-    const char *directory_end = has_suffix(path, ".pyc") ? strstr(path, cache) : NULL;
+    const char *directory_end = has_suffix(path, ".pyc") ? strstr(path, cache) : nullptr;
     struct {
         uint32_t magic, flags, source_time;
     } header;
-    if (directory_end == NULL ||
+    if (directory_end == nullptr ||
         REAL(pread64, real_file, &header, sizeof header, 0) != sizeof header || header.flags != 0)
         return 0;
     const char *name = directory_end + strlen(cache);

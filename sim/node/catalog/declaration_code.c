@@ -37,7 +37,7 @@ static const struct syntax *syntax_of(const char *node, enum wording wording) {
 
 /* Outside C and C++, some flags follow from other parts of a declaration. */
 static bool is_listed(const struct host_flag *flag, enum wording wording, const struct syntax *s) {
-    if (flag->kind == FLAG_CAPABILITY && flag->json == NULL && wording != WORDING_C &&
+    if (flag->kind == FLAG_CAPABILITY && flag->json == nullptr && wording != WORDING_C &&
         (flag->bit == HOST_OPTIONS || wording == WORDING_PIPE || wording == WORDING_JAVA))
         return false;
     if (wording == WORDING_RUST && wording_is_rust_extension(flag)) return s == &extensions;

@@ -10,12 +10,12 @@
 /* It has room for a sentence and for all that declared_options_print() writes. */
 enum { DECLARED_OPTIONS_TEXT_SIZE = 5000 };
 
-/* Returns NULL if the declarations are valid, or else the reason, valid until the next call. */
+/* Returns nullptr if the declarations are valid, or else the reason, valid until the next call. */
 const char *declared_options_problem(const struct host_impl *host);
 
-/* Returns NULL if the node has no such option. */
+/* Returns nullptr if the node has no such option. */
 const struct host_option *declared_option_find(const struct node_impl *impl, const char *name);
-/* Returns the option that makes a node of level 0 change its members by itself unless it is 0, or NULL. */
+/* Returns the option that makes a node of level 0 change its members by itself unless it is 0, or nullptr. */
 const struct host_option *declared_replacement(const struct node_impl *impl);
 /* Returns the position of the value among those of the option, or their count. */
 uint32_t declared_option_position(const struct host_option *option, uint64_t value);

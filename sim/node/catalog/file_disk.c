@@ -118,7 +118,7 @@ static const struct file_disk_calls calls = {.fail = call_fail,
 /* ---- the disk ---- */
 
 void file_disk_clear(struct file_disk *d, bool is_bare) {
-    struct files *files = d->files != NULL ? d->files : files_new();
+    struct files *files = d->files != nullptr ? d->files : files_new();
     files_clear(files);
     *d = (struct file_disk){.files = files, .calls = &calls, .is_bare = is_bare, .log = 1};
 }

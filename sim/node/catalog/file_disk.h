@@ -44,7 +44,7 @@ struct file_disk_calls {
 };
 
 struct file_disk {
-    /* Both are NULL until file_disk_clear(). */
+    /* Both are nullptr until file_disk_clear(). */
     struct files *files;
     const struct file_disk_calls *calls;
     /* The rest is cleared with the files. */

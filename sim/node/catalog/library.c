@@ -35,20 +35,20 @@ static enum node_verdict execute_always(const void *node, uint64_t index) {
     return NODE_EXECUTED;
 }
 
-/* The first member that is needed and is NULL; NULL: there is none. */
+/* The first member that is needed and is nullptr; nullptr: there is none. */
 static const char *missing_member(const struct node_impl *i) {
     const struct {
         const char *name;
         bool is_set;
     } members[] = {
-        {"start", i->start != NULL},       {"step", i->step != NULL},
-        {"view", i->view != NULL},         {"entry", i->entry != NULL},
-        {"members", i->members != NULL},   {"image", i->image != NULL},
-        {"progress", i->progress != NULL}, {"promise", i->promise != NULL},
+        {"start", i->start != nullptr},       {"step", i->step != nullptr},
+        {"view", i->view != nullptr},         {"entry", i->entry != nullptr},
+        {"members", i->members != nullptr},   {"image", i->image != nullptr},
+        {"progress", i->progress != nullptr}, {"promise", i->promise != nullptr},
     };
     for (size_t m = 0; m < sizeof members / sizeof members[0]; m++)
         if (!members[m].is_set) return members[m].name;
-    return NULL;
+    return nullptr;
 }
 
 /* The version decides first: with another one the other members may lie elsewhere. */
@@ -60,7 +60,7 @@ static bool check_impl(const struct node_impl *i, struct shared_error *error) {
                            "version %d",
                            i->version, NODE_VERSION);
     const char *missing = missing_member(i);
-    if (missing != NULL)
+    if (missing != nullptr)
         return shared_fail(
             error, "raftsim_node.%s is NULL; only functions that node.h calls optional may be",
             missing);
@@ -75,9 +75,9 @@ static bool check_impl(const struct node_impl *i, struct shared_error *error) {
                            "raftsim_node.supports is %" PRIu32 "; expected a sum of enum "
                            "node_support",
                            i->supports);
-    if (i->verdict == NULL && (i->supports & NODE_HAS_SESSIONS))
+    if (i->verdict == nullptr && (i->supports & NODE_HAS_SESSIONS))
         return shared_fail(error, "raftsim_node.verdict is NULL; a node with sessions needs it");
-    if ((i->save == NULL) != (i->load == NULL))
+    if ((i->save == nullptr) != (i->load == nullptr))
         return shared_fail(error,
                            "raftsim_node has only one of save and load; expected both or none");
     return true;
@@ -95,11 +95,11 @@ static bool check_callbacks(const struct shared_object *object, struct shared_er
         bool is_set;
         uint32_t flag;
         const char *name;
-    } callbacks[] = {{h->read != NULL, HOST_READS, "read"},
-                     {h->open_session != NULL, HOST_SESSIONS, "open_session"},
-                     {h->change != NULL, HOST_MEMBERSHIP, "change"},
-                     {h->transfer != NULL, HOST_TRANSFERS, "transfer"},
-                     {is_long && h->shutdown != NULL, HOST_SHUTDOWNS, "shutdown"}};
+    } callbacks[] = {{h->read != nullptr, HOST_READS, "read"},
+                     {h->open_session != nullptr, HOST_SESSIONS, "open_session"},
+                     {h->change != nullptr, HOST_MEMBERSHIP, "change"},
+                     {h->transfer != nullptr, HOST_TRANSFERS, "transfer"},
+                     {is_long && h->shutdown != nullptr, HOST_SHUTDOWNS, "shutdown"}};
     if (h->read && h->open_session && h->change && h->transfer && h->stacks) return true;
     for (size_t i = 0; i < sizeof callbacks / sizeof callbacks[0]; i++)
         if (callbacks[i].is_set && !(h->capabilities & callbacks[i].flag))
@@ -112,7 +112,7 @@ static bool check_callbacks(const struct shared_object *object, struct shared_er
 
 static bool check_host(struct library *l, struct shared_error *error) {
     const char *problem = node_hosted_make(l->object.symbol, &l->impl);
-    if (problem != NULL) return shared_fail(error, "%s", problem);
+    if (problem != nullptr) return shared_fail(error, "%s", problem);
     return check_callbacks(&l->object, error);
 }
 
@@ -127,8 +127,8 @@ static void take_impl(struct library *l) {
                                                   .measure = l->object.measure,
                                                   .has_library = true});
     if (is_hosted(l)) return;
-    if (l->impl.stop == NULL) l->impl.stop = stop_nothing;
-    if (l->impl.verdict == NULL) l->impl.verdict = execute_always;
+    if (l->impl.stop == nullptr) l->impl.stop = stop_nothing;
+    if (l->impl.verdict == nullptr) l->impl.verdict = execute_always;
 }
 
 /* A library that is refused stays loaded, since its code may have left something behind. */
@@ -149,10 +149,10 @@ const struct node_impl *library_open(const char *path, struct shared_error *erro
         if (strcmp(libraries[i].path, path) == 0) return &libraries[i].impl;
     if (library_count == LIBRARIES_MAX) {
         shared_fail(error, "%d libraries are loaded already", LIBRARIES_MAX);
-        return NULL;
+        return nullptr;
     }
     struct library *l = &libraries[library_count];
-    if (!load_library(l, path, error)) return NULL;
+    if (!load_library(l, path, error)) return nullptr;
     library_count++;
     return &l->impl;
 }

@@ -2,13 +2,11 @@
 #ifndef LIBRARY_H
 #define LIBRARY_H
 
-#include <stdbool.h>
-
 #include "node/machine/shared_object.h"
 #include "raftsim/node.h"
 
 /* Loads the library, once, and keeps it until the process ends. The name of the implementation is
- * the path as it is given here. NULL: `error` has the reason. */
+ * the path as it is given here. nullptr: `error` has the reason. */
 const struct node_impl *library_open(const char *path, struct shared_error *error);
 /* For a process that was forked, before it calls a node: the libraries of nodes and machines in which
  * that would not work (shared_object.h) are loaded again. The same implementations then have other

@@ -79,7 +79,7 @@ void needs_scale(const struct node_impl *impl, struct cluster_config *config) {
 }
 
 void needs_apply(const struct node_impl *impl, struct cluster_config *config) {
-    for (const struct node_need *need = node_needs; need->field != NULL; need++) {
+    for (const struct node_need *need = node_needs; need->field != nullptr; need++) {
         if (!node_requires(impl, need->requirement)) continue;
         const struct config_field *field = config_find(need->field);
         if (config_get(config, field) < need->value) config_set(config, field, need->value);
@@ -97,10 +97,10 @@ void needs_apply(const struct node_impl *impl, struct cluster_config *config) {
 
 /* ---- settings that the user asks for ---- */
 
-/* Returns NULL, or what the node lacks for a value other than 0 to have an effect. */
+/* Returns nullptr, or what the node lacks for a value other than 0 to have an effect. */
 static const char *find_lack(const struct node_impl *impl, const struct config_field *field) {
     const struct node_facts *f = node_facts(impl);
-    const bool has_machine_files = node_machine(impl)->open != NULL;
+    const bool has_machine_files = node_machine(impl)->open != nullptr;
     const bool has_files = f->has_own_files || has_machine_files;
     const bool loses_power = !node_requires(impl, HOST_NO_POWER_LOSS | HOST_NO_CRASHES);
     /* clang-format off */
@@ -129,17 +129,17 @@ static const char *find_lack(const struct node_impl *impl, const struct config_f
     char word[64];
     snprintf(word, sizeof word, " %s ", field->name);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
-        if (!rows[i].is_met && strstr(rows[i].settings, word) != NULL) return rows[i].need;
-    return NULL;
+        if (!rows[i].is_met && strstr(rows[i].settings, word) != nullptr) return rows[i].need;
+    return nullptr;
 }
 
 bool needs_accept(const struct node_impl *impl, struct cluster_config config,
                   const struct config_field *field, uint32_t value, struct text *reason) {
-    const char *lack = value != 0 ? find_lack(impl, field) : NULL;
+    const char *lack = value != 0 ? find_lack(impl, field) : nullptr;
     const uint32_t command_max = node_facts(impl)->command_max;
     config_set(&config, field, value);
     needs_apply(impl, &config);
-    if (lack != NULL) text_add(reason, "would ignore this setting, which needs %s", lack);
+    if (lack != nullptr) text_add(reason, "would ignore this setting, which needs %s", lack);
     else if (config_get(&config, field) != value)
         text_add(reason, "requires %s=%s", field->name,
                  setting_show(field, config_get(&config, field)));

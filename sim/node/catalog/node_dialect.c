@@ -25,16 +25,16 @@ const struct node_impl *node_with_dialects(const struct host_impl *core, const c
         if (strcmp(nodes[i].name, name) == 0) return &nodes[i].impl;
     if (node_count == NODES_MAX || strlen(name) >= sizeof nodes[0].name) {
         snprintf(problem->text, sizeof problem->text, "there are too many dialects");
-        return NULL;
+        return nullptr;
     }
     const struct dialect_library *dialects = dialects_load(problem);
-    if (dialects == NULL) return NULL;
+    if (dialects == nullptr) return nullptr;
     const struct host_impl *host =
         dialects->wrap(core, strchr(name, '+') + 1, host_container, problem);
-    if (host == NULL) return NULL;
+    if (host == nullptr) return nullptr;
     struct node_impl *impl = &nodes[node_count].impl;
     const char *flaw = node_hosted_make(host, impl);
-    assert(flaw == NULL); /* The table rules out all combinations that host.h forbids. */
+    assert(flaw == nullptr); /* The table rules out all combinations that host.h forbids. */
     impl->name = memcpy(nodes[node_count++].name, name, strlen(name) + 1);
     return impl;
 }

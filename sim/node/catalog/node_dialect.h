@@ -9,7 +9,7 @@
 #include "raftsim/host.h"
 
 /* Returns the node "hosted:ID+DIALECT+...", where `core` is that of ID. It stays valid until the
- * program exits. NULL: `problem` has the reason. */
+ * program exits. nullptr: `problem` has the reason. */
 const struct node_impl *node_with_dialects(const struct host_impl *core, const char *name,
                                            struct node_problem *problem);
 
@@ -18,7 +18,7 @@ typedef void *dialects_container(const struct host_config *config);
 
 /* The library of fuzz/dialects exports this. */
 struct dialect_library {
-    /* Wraps `core` in the dialects "NAME+NAME+...". The result is never freed. NULL: `problem` has the
+    /* Wraps `core` in the dialects "NAME+NAME+...". The result is never freed. nullptr: `problem` has the
      * reason. */
     const struct host_impl *(*wrap)(const struct host_impl *core, const char *names,
                                     dialects_container *container, struct node_problem *problem);
@@ -27,7 +27,7 @@ struct dialect_library {
 };
 extern __attribute__((visibility("default"))) const struct dialect_library raftsim_dialects;
 
-/* NULL: `problem` has the reason. */
+/* nullptr: `problem` has the reason. */
 const struct dialect_library *dialects_load(struct node_problem *problem);
 
 #endif

@@ -34,10 +34,10 @@ static void read_hosted(struct node_facts *f, const struct host_impl *h) {
     f->option_count = host_option_count(h);
     if (f->option_count > 0) f->options = h->options;
     f->kv_types = host_kv_types(h);
-    while (host_kv_call(h, f->kv_call_count) != NULL) f->kv_call_count++;
+    while (host_kv_call(h, f->kv_call_count) != nullptr) f->kv_call_count++;
     if (f->kv_call_count > 0) f->kv_calls = h->kv_calls;
-    f->takes_commands = h->propose != NULL;
-    f->compacts_on_request = (h->capabilities & HOST_SNAPSHOTS) && h->compact != NULL;
+    f->takes_commands = h->propose != nullptr;
+    f->compacts_on_request = (h->capabilities & HOST_SNAPSHOTS) && h->compact != nullptr;
     f->names_leader = host_names_leader(h);
     f->has_tcp = host_has_tcp(h);
     f->has_server_time = host_is_server(h) && h->election_min_us != 0;
@@ -100,7 +100,7 @@ void node_facts_fill(struct node_impl *impl, struct node_facts loaded) {
     static size_t count;
     assert(count < RECORDS_MAX);
     struct node_facts *f = memcpy(&records[count], &runtimes[loaded.runtime], sizeof *f);
-    if (impl->host != NULL) read_hosted(f, impl->host);
+    if (impl->host != nullptr) read_hosted(f, impl->host);
     else read_stepped(f, impl->supports);
     f->capabilities |= loaded.capabilities & HAS_TWO_BUILDS;
     f->runtime = loaded.runtime;
@@ -129,7 +129,7 @@ void node_facts_fill(struct node_impl *impl, struct node_facts loaded) {
 const struct node_facts *node_facts_of_constant(uint32_t supports) {
     static struct node_impl known[64]; /* The built-in nodes have only four sets of flags. */
     struct node_impl *impl = known;
-    for (; impl->facts != NULL; impl++)
+    for (; impl->facts != nullptr; impl++)
         if (impl->supports == supports) return impl->facts;
     assert(impl + 1 < known + sizeof known / sizeof known[0]);
     impl->supports = supports;

@@ -36,14 +36,14 @@ enum { NODE_STALL_POINTS = 32 };
 struct node_facts {
     /* ---- The loader sets these, and HAS_TWO_BUILDS. ---- */
     enum runtime_id runtime, machine_runtime;
-    /* The id of this build, and a hash of the node's file; NULL: it has no file. */
+    /* The id of this build, and a hash of the node's file; nullptr: it has no file. */
     const char *build;
-    /* NULL, or it tells the packets of TCP from those of UDP. */
+    /* nullptr, or it tells the packets of TCP from those of UDP. */
     bool (*is_segment)(const void *packet);
     /* With is_segment: true if the packet says that its source has discarded a segment. */
     bool (*is_rejection)(const void *packet);
-    const struct wire_decoder *decoder; /* NULL, or it finds the Raft messages in packets. */
-    usage_measure *measure;             /* NULL: its runtime does not say what it uses. */
+    const struct wire_decoder *decoder; /* nullptr, or it finds the Raft messages in packets. */
+    usage_measure *measure;             /* nullptr: its runtime does not say what it uses. */
     bool has_library;                   /* Some node of the cluster is a shared library. */
     bool repeats_writes;   /* The store may execute a write several times before it answers. */
     bool replaces_members; /* The store takes KV_LEAVE and KV_JOIN. */
@@ -121,7 +121,7 @@ void node_facts_fill(struct node_impl *impl, struct node_facts loaded);
 __attribute__((const)) const struct node_facts *node_facts_of_constant(uint32_t supports);
 
 static inline const struct node_facts *node_facts(const struct node_impl *impl) {
-    return impl->facts != NULL ? impl->facts : node_facts_of_constant(impl->supports);
+    return impl->facts != nullptr ? impl->facts : node_facts_of_constant(impl->supports);
 }
 
 /* Each of these three is true if the node has any of the flags. */
@@ -160,10 +160,10 @@ static inline bool node_has_kv(const struct node_impl *impl, enum kv_type type) 
     return node_facts(impl)->kv_types >> (type == KV_CANCEL ? KV_WATCH : type) & 1;
 }
 
-/* Returns the name of a store's own operation, or NULL after the last one. */
+/* Returns the name of a store's own operation, or nullptr after the last one. */
 static inline const char *node_kv_call(const struct node_impl *impl, uint32_t number) {
     const struct node_facts *f = node_facts(impl);
-    return number < f->kv_call_count ? f->kv_calls[number] : NULL;
+    return number < f->kv_call_count ? f->kv_calls[number] : nullptr;
 }
 
 static inline bool node_has_call(const struct node_impl *impl, const char *name) {

@@ -48,7 +48,7 @@ struct payload_sizes node_hosted_sizes(const struct host_impl *host,
 
 size_t node_hosted_command_size(const struct node_impl *impl, const struct cluster_config *config,
                                 uint64_t command) {
-    if (impl->host == NULL) return 0;
+    if (impl->host == nullptr) return 0;
     const struct payload_sizes sizes = node_hosted_sizes(impl->host, config);
     return payload_command_size(&sizes, command);
 }
@@ -66,7 +66,7 @@ static const char *check_levels(const struct host_impl *h) {
     for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++)
         if (host_flag_is_in(flag, host_flags_of(h)) && h->level < flag->level)
             return flag->below_level;
-    return NULL;
+    return nullptr;
 }
 
 static const char *check_functions(const struct host_impl *h) {
@@ -85,19 +85,19 @@ static const char *check_functions(const struct host_impl *h) {
         return "it declares shutdowns, but has no shutdown";
     if ((h->capabilities & HOST_LASTING_ERRORS) && !(h->capabilities & HOST_FILE_ERRORS))
         return "it declares lasting errors, but no file errors";
-    if (!(h->capabilities & HOST_MEMBERSHIP)) return NULL;
+    if (!(h->capabilities & HOST_MEMBERSHIP)) return nullptr;
     if (h->requirements & HOST_NO_CRASHES)
         return "it declares membership changes, which stop and restart nodes, but rules out "
                "crashes";
-    return h->change ? NULL : "it declares membership changes, but has no change";
+    return h->change ? nullptr : "it declares membership changes, but has no change";
 }
 
 static const char *check_store(const struct host_impl *h) {
     const uint32_t types = host_kv_types(h), required = HOST_KV_PUT | HOST_KV_GET;
-    if (types == 0) return NULL;
+    if (types == 0) return nullptr;
     if ((types & required) != required || types >= 2 * HOST_KV_CANCEL)
         return "its kv_types must have put and get, and no unknown type";
-    for (uint32_t i = 0; host_kv_call(h, i) != NULL; i++)
+    for (uint32_t i = 0; host_kv_call(h, i) != nullptr; i++)
         if (!option_name_is_valid(host_kv_call(h, i)))
             return "each of its own operations needs a name of up to 39 of a-z, 0-9 and '-' that "
                    "starts with a letter";
@@ -105,25 +105,25 @@ static const char *check_store(const struct host_impl *h) {
     if (h->level != 0 || (h->capabilities & HOST_SESSIONS))
         return "it is a key-value store, which must have level 0 and no sessions";
     const bool fits = h->kv_value_max >= HOST_KV_VALUE_MIN && h->kv_value_max <= HOST_KV_VALUE_MAX;
-    return fits || h->kv_value_max == 0 ? NULL : "its longest value must have 8 to 65536 bytes";
+    return fits || h->kv_value_max == 0 ? nullptr : "its longest value must have 8 to 65536 bytes";
 }
 
 static const char *check_tasks(const struct host_impl *h) {
     enum { STALL_POINTS_MAX = 4096 };
-    if (!(h->variations & (HOST_DEFERRED_STATUS | HOST_STALL_POINTS))) return NULL;
+    if (!(h->variations & (HOST_DEFERRED_STATUS | HOST_STALL_POINTS))) return nullptr;
     if (!(h->variations & HOST_TASKS))
         return "it declares a deferred status or stall points, but no tasks";
-    if (!(h->variations & HOST_STALL_POINTS)) return NULL;
+    if (!(h->variations & HOST_STALL_POINTS)) return nullptr;
     bool is_valid = h->stall_points >= NODE_STALL_POINTS && h->stall_points <= STALL_POINTS_MAX;
-    return is_valid ? NULL : "its stall_points must be from 32 to 4096";
+    return is_valid ? nullptr : "its stall_points must be from 32 to 4096";
 }
 
 static const char *check_timeouts(const struct host_impl *h) {
-    if (h->election_min_us == 0 && h->election_max_us == 0 && h->heartbeat_us == 0) return NULL;
+    if (h->election_min_us == 0 && h->election_max_us == 0 && h->heartbeat_us == 0) return nullptr;
     bool is_valid = h->heartbeat_us >= NODE_TIMER_US_MIN && h->heartbeat_us < h->election_min_us &&
                     h->election_min_us >= 1000 && h->election_min_us < h->election_max_us &&
                     h->election_max_us <= CONFIG_TIME_MAX_US;
-    return is_valid ? NULL
+    return is_valid ? nullptr
                     : "its timeouts must all be 0, or be heartbeat < election_min < election_max, "
                       "with at least 100 us, at least 1 ms and at most 60 s";
 }
@@ -138,7 +138,7 @@ static const char *check_quorums(const struct host_impl *h) {
         if (election < majority || election + commit <= voters)
             return "it declares quorums that do not intersect";
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *node_hosted_make(const struct host_impl *host, struct node_impl *out) {
@@ -154,12 +154,12 @@ const char *node_hosted_make(const struct host_impl *host, struct node_impl *out
         (host->first_index == 0 || host->first_index > (uint64_t)1 << 52))
         return "its first_index must be from 1 to 2^52";
     const char *problem = check_functions(host);
-    if (problem == NULL) problem = check_levels(host);
-    if (problem == NULL) problem = check_store(host);
-    if (problem == NULL) problem = check_tasks(host);
-    if (problem == NULL) problem = check_timeouts(host);
-    if (problem == NULL) problem = check_quorums(host);
-    if (problem == NULL) problem = declared_options_problem(host);
+    if (problem == nullptr) problem = check_levels(host);
+    if (problem == nullptr) problem = check_store(host);
+    if (problem == nullptr) problem = check_tasks(host);
+    if (problem == nullptr) problem = check_timeouts(host);
+    if (problem == nullptr) problem = check_quorums(host);
+    if (problem == nullptr) problem = declared_options_problem(host);
     *out = (struct node_impl){.version = NODE_VERSION,
                               .size = sizeof(struct instance *),
                               .log_max = NODE_LOG_MAX,
@@ -171,6 +171,6 @@ const char *node_hosted_make(const struct host_impl *host, struct node_impl *out
                               .describe = envelope_describe,
                               .is_strict = true,
                               .host = host};
-    if (problem == NULL) node_facts_fill(out, (struct node_facts){.runtime = RUNTIME_BUILT_IN});
+    if (problem == nullptr) node_facts_fill(out, (struct node_facts){.runtime = RUNTIME_BUILT_IN});
     return problem;
 }

@@ -8,7 +8,7 @@
 #include "raftsim/host.h"
 #include "raftsim/node.h"
 
-/* Fills `out`, except for its name. Returns NULL, or what is wrong with the declarations of `host`,
+/* Fills `out`, except for its name. Returns nullptr, or what is wrong with the declarations of `host`,
  * which is borrowed as long as `out` is used. */
 const char *node_hosted_make(const struct host_impl *host, struct node_impl *out);
 

@@ -34,27 +34,27 @@ static enum node_language language_of_bytes(const char *bytes, size_t size) {
     bool is_script = size >= 2 && memcmp(bytes, "#!", 2) == 0;
     for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++)
         if (marks[i].is_of_script == is_script &&
-            memmem(bytes, size, marks[i].text, strlen(marks[i].text)) != NULL)
+            memmem(bytes, size, marks[i].text, strlen(marks[i].text)) != nullptr)
             return marks[i].language;
     return LANGUAGE_UNKNOWN;
 }
 
-/* Returns NULL unless the file can be read and is not empty. The caller unmaps it. */
+/* Returns nullptr unless the file can be read and is not empty. The caller unmaps it. */
 static void *map_file(const char *path, size_t *size) {
     struct stat status;
     int file = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-    if (file < 0) return NULL;
+    if (file < 0) return nullptr;
     *size = fstat(file, &status) == 0 ? (size_t)status.st_size : 0;
-    void *bytes = *size > 0 ? mmap(NULL, *size, PROT_READ, MAP_PRIVATE, file, 0) : MAP_FAILED;
+    void *bytes = *size > 0 ? mmap(nullptr, *size, PROT_READ, MAP_PRIVATE, file, 0) : MAP_FAILED;
     close(file);
-    return bytes != MAP_FAILED ? bytes : NULL;
+    return bytes != MAP_FAILED ? bytes : nullptr;
 }
 
 enum node_language node_language_of_file(const char *path) {
     if (path_has_suffix(path, SERVER_SUFFIX)) return LANGUAGE_EXECUTABLE;
     size_t size;
     void *bytes = map_file(path, &size);
-    if (bytes == NULL) return LANGUAGE_UNKNOWN;
+    if (bytes == nullptr) return LANGUAGE_UNKNOWN;
     enum node_language language = language_of_bytes(bytes, size);
     munmap(bytes, size);
     return language;
@@ -65,8 +65,8 @@ bool node_file_is_lab(const char *path) {
     static const char mark[] = "raftsimlab/driver.";
     size_t size;
     void *bytes = map_file(path, &size);
-    if (bytes == NULL) return false;
-    bool is_lab = memmem(bytes, size, mark, strlen(mark)) != NULL;
+    if (bytes == nullptr) return false;
+    bool is_lab = memmem(bytes, size, mark, strlen(mark)) != nullptr;
     munmap(bytes, size);
     return is_lab;
 }

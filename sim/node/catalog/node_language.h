@@ -22,7 +22,7 @@ enum node_language node_language_of(const struct node_impl *impl);
 enum node_language node_language_of_file(const char *path);
 /* True for a library that `raftsim lab` has built, which contains the driver of sdk/lab. */
 bool node_file_is_lab(const char *path);
-/* Returns NULL for LANGUAGE_UNKNOWN. */
+/* Returns nullptr for LANGUAGE_UNKNOWN. */
 const char *node_language_name(enum node_language language);
 
 #endif

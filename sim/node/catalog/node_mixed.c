@@ -58,7 +58,7 @@ static void mixed_step(void *node, const struct node_event *event, struct node_e
 /* A node that was down when its cluster was loaded has not run in this memory. */
 static void mixed_stop(void *node) {
     struct mixed *m = node;
-    if (m->impl != NULL) m->impl->stop(m->node);
+    if (m->impl != nullptr) m->impl->stop(m->node);
 }
 
 static void mixed_view(const void *node, struct node_view *out) {
@@ -112,13 +112,13 @@ static bool mixed_load(void *node, const struct node_config *config, struct byte
 
 /* ---- mixtures ---- */
 
-/* NULL: the implementation is no mixture. */
+/* nullptr: the implementation is no mixture. */
 static const struct mixture *find_mixture(const struct node_impl *impl) {
     impl = node_as_declared(impl);
     for (size_t i = 0; i < mixture_count; i++)
         if (&mixtures[i].impl == impl) return &mixtures[i];
     const struct node_pair *pair = node_pair_find(impl);
-    return pair != NULL && pair->node != impl ? find_mixture(pair->node) : NULL;
+    return pair != nullptr && pair->node != impl ? find_mixture(pair->node) : nullptr;
 }
 
 /* A rule that one of them follows counts for the cluster; an ability must be common to all. */
@@ -130,13 +130,13 @@ static void add_impl(struct node_impl *all, const struct node_impl *one) {
     if (one->size > all->size) all->size = one->size;
     if (one->log_max < all->log_max) all->log_max = one->log_max;
     if (one->version < all->version) all->version = one->version;
-    if (one->describe == NULL) all->describe = NULL;
-    if (one->save == NULL) all->save = NULL;
-    if (one->save == NULL) all->load = NULL;
+    if (one->describe == nullptr) all->describe = nullptr;
+    if (one->save == nullptr) all->save = nullptr;
+    if (one->save == nullptr) all->load = nullptr;
     all->is_strict |= one->is_strict;
     struct node_facts facts = *node_facts(all);
     if (node_facts(one)->runtime > facts.runtime) facts.runtime = node_facts(one)->runtime;
-    if (node_facts(one)->decoder == NULL) facts.decoder = NULL;
+    if (node_facts(one)->decoder == nullptr) facts.decoder = nullptr;
     facts.has_library |= node_facts(one)->has_library;
     facts.replaces_members &= node_facts(one)->replaces_members;
     facts.repeats_writes |= node_facts(one)->repeats_writes;
@@ -154,8 +154,8 @@ static void forward_calls(struct node_impl *impl) {
     impl->entry = mixed_entry, impl->verdict = mixed_verdict, impl->members = mixed_members,
     impl->image = mixed_image;
     impl->progress = mixed_progress, impl->promise = mixed_promise;
-    if (impl->describe != NULL) impl->describe = mixed_describe;
-    if (impl->save != NULL) impl->save = save, impl->load = mixed_load;
+    if (impl->describe != nullptr) impl->describe = mixed_describe;
+    if (impl->save != nullptr) impl->save = save, impl->load = mixed_load;
 }
 
 /* Completes the mixture behind the last one, unless it is there already. */
@@ -174,14 +174,14 @@ static const struct node_impl *add_mixture(void) {
         node_facts_fill(impl, facts);
         impl->name = new->name;
     }
-    if (impl->host == NULL) forward_calls(impl); /* A hosted node starts with node_host(). */
+    if (impl->host == nullptr) forward_calls(impl); /* A hosted node starts with node_host(). */
     mixture_count++;
     return impl;
 }
 
 /* host_flags.h says in which flags they may differ. */
 static bool have_same_interface(const struct node_impl *a, const struct node_impl *b) {
-    if (a->host == NULL || b->host == NULL) return a->host == b->host;
+    if (a->host == nullptr || b->host == nullptr) return a->host == b->host;
     if (node_facts(a)->index_origin != node_facts(b)->index_origin) return false;
     if (host_kv_types(a->host) != host_kv_types(b->host)) return false;
     if (host_kv_types(a->host) != 0 && (a->host->kv_value_max != b->host->kv_value_max ||
@@ -205,25 +205,25 @@ const struct node_impl *node_mix(const struct node_impl *base,
                                  const struct node_impl *const by_id[NODE_MAX + 1],
                                  struct node_problem *problem) {
     const char *obstacle =
-        mixture_count == MIXTURES_MAX ? "there are too many mixed clusters" : NULL;
+        mixture_count == MIXTURES_MAX ? "there are too many mixed clusters" : nullptr;
     for (node_id id = 1; id <= NODE_MAX; id++)
-        if (by_id[id] != NULL && !have_same_interface(base, by_id[id])) obstacle = other_interface;
-    if (obstacle != NULL) {
+        if (by_id[id] != nullptr && !have_same_interface(base, by_id[id])) obstacle = other_interface;
+    if (obstacle != nullptr) {
         snprintf(problem->text, sizeof problem->text, "%s", obstacle);
-        return NULL;
+        return nullptr;
     }
     struct mixture *new = memset(&mixtures[mixture_count], 0, sizeof *new);
     const struct mixture *inner = find_mixture(base);
     new->base = base;
     for (node_id id = 0; id <= NODE_MAX; id++)
         for (int build = 0; build < BUILDS; build++)
-            new->builds[id][build] = by_id[id] != NULL ? by_id[id]
-                                     : inner != NULL   ? inner->builds[id][build]
+            new->builds[id][build] = by_id[id] != nullptr ? by_id[id]
+                                     : inner != nullptr   ? inner->builds[id][build]
                                                        : base;
     return add_mixture();
 }
 
-/* NULL, or why nodes cannot change from one to the other and back. */
+/* nullptr, or why nodes cannot change from one to the other and back. */
 static const char *find_obstacle(const struct node_impl *old, const struct node_impl *new) {
     if (node_has(old, HAS_TWO_BUILDS) || node_has(new, HAS_TWO_BUILDS))
         return "there are more than two builds";
@@ -232,7 +232,7 @@ static const char *find_obstacle(const struct node_impl *old, const struct node_
     if (old->log_max != new->log_max) return "its log has another limit (log_max)";
     if ((old->supports ^ new->supports) & (NODE_APPLIES_MEMBERS | NODE_LOGS_FIRST_MEMBERS))
         return "the builds differ in when they log or apply a configuration";
-    return mixture_count == MIXTURES_MAX ? "there are too many mixed clusters" : NULL;
+    return mixture_count == MIXTURES_MAX ? "there are too many mixed clusters" : nullptr;
 }
 
 /* Returns false if the name is too long. */
@@ -247,13 +247,13 @@ static bool name_builds(const struct node_impl *old, const struct node_impl *new
 const struct node_impl *node_with_upgrade(const struct node_impl *old, const struct node_impl *new,
                                           struct node_problem *problem) {
     const struct node_pair *pair = node_pair_find(old);
-    if (pair != NULL) old = pair->node;
+    if (pair != nullptr) old = pair->node;
     char name[NODE_NAME_SIZE];
     const char *obstacle = find_obstacle(old, new);
-    if (obstacle == NULL && !name_builds(old, new, name)) obstacle = "the paths are too long";
-    if (obstacle != NULL) {
+    if (obstacle == nullptr && !name_builds(old, new, name)) obstacle = "the paths are too long";
+    if (obstacle != nullptr) {
         snprintf(problem->text, sizeof problem->text, "%s", obstacle);
-        return NULL;
+        return nullptr;
     }
     struct mixture *mixture = memset(&mixtures[mixture_count], 0, sizeof *mixture);
     snprintf(mixture->name, sizeof mixture->name, "%s", name);
@@ -262,7 +262,7 @@ const struct node_impl *node_with_upgrade(const struct node_impl *old, const str
         mixture->builds[id][0] = old, mixture->builds[id][1] = new;
     const struct node_impl *impl = add_mixture();
     struct node_name parts;
-    if (pair == NULL || !node_name_parse(pair->name, &parts)) return impl;
+    if (pair == nullptr || !node_name_parse(pair->name, &parts)) return impl;
     return node_with_machine(impl, parts.machine, parts.model, problem);
 }
 
@@ -271,21 +271,21 @@ const struct node_impl *node_with_upgrade(const struct node_impl *old, const str
 const struct node_impl *node_build(const struct node_impl *impl, uint32_t build) {
     const struct mixture *mixture = find_mixture(impl);
     const struct node_pair *pair = node_pair_find(impl);
-    if (mixture != NULL) return mixture->builds[0][build];
-    return pair != NULL ? pair->node : impl;
+    if (mixture != nullptr) return mixture->builds[0][build];
+    return pair != nullptr ? pair->node : impl;
 }
 
 const struct host_impl *node_host(const struct node_impl *impl, node_id id, uint32_t build) {
     const struct mixture *mixture = find_mixture(impl);
-    return (mixture != NULL ? mixture->builds[id][build] : node_as_declared(impl))->host;
+    return (mixture != nullptr ? mixture->builds[id][build] : node_as_declared(impl))->host;
 }
 
 void node_prepare(const struct node_impl *impl, node_id id, void *node) {
     const struct mixture *mixture = find_mixture(impl);
-    if (mixture != NULL) ((struct mixed *)node)->builds = mixture->builds[id];
+    if (mixture != nullptr) ((struct mixed *)node)->builds = mixture->builds[id];
 }
 
 uint32_t node_log_max(const struct node_impl *impl, node_id id) {
     const struct mixture *mixture = find_mixture(impl);
-    return mixture != NULL ? mixture->builds[id][0]->log_max : impl->log_max;
+    return mixture != nullptr ? mixture->builds[id][0]->log_max : impl->log_max;
 }

@@ -136,7 +136,7 @@ static bool has_room(const struct naive *n, uint64_t type) {
 static void cut_and_put(struct naive *n, uint64_t index, struct item item) {
     assert(index > n->commit && index <= n->last + 1 && index - n->snapshot.index <= LOG_MAX);
     struct item *log = realloc(n->log, (index - n->snapshot.index) * sizeof item);
-    assert(log != NULL);
+    assert(log != nullptr);
     n->log = log;
     n->last = index;
     *item_at(n, index) = item;
@@ -173,7 +173,7 @@ static void install_snapshot(struct naive *n, struct node_snapshot snapshot, uin
     n->out->chunk.size = n->out->chunk.length = size;
     n->out->chunk.offset = 0;
     free(n->log);
-    n->log = NULL;
+    n->log = nullptr;
     n->last = n->commit = snapshot.index;
     save_snapshot(n, snapshot, size);
     n->out->save_from = snapshot.index + 1;
@@ -191,7 +191,7 @@ static void post_message(struct naive *n, node_id target, struct message message
     message.term = n->term;
     size_t size = MESSAGE_HEAD + message.count * sizeof message.entries[0];
     void *bytes = malloc(size);
-    assert(bytes != NULL);
+    assert(bytes != nullptr);
     memcpy(bytes, &message, size);
     n->sent[n->sent_count++] = bytes;
     uint64_t after = is_promise(&message) && n->written > n->durable ? n->written : 0;
@@ -455,7 +455,7 @@ static void begin_call(struct naive *n, struct node_effects *out) {
 static void naive_start(void *node, const struct node_config *config, const struct disk *disk,
                         struct node_effects *out) {
     struct naive *n = calloc(1, sizeof *n);
-    assert(n != NULL);
+    assert(n != nullptr);
     *(struct naive **)node = n;
     n->config = *config;
     n->voters = disk->image.members.voters;

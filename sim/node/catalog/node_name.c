@@ -10,13 +10,13 @@
 
 /* ---- parsing ---- */
 
-/* Returns the text after the closing quote, or NULL. */
+/* Returns the text after the closing quote, or nullptr. */
 static const char *read_quoted(const char *at, struct text *out) {
     for (at++; *at != '"'; at++) {
-        if (*at == 0) return NULL;
+        if (*at == 0) return nullptr;
         bool is_escape = at[0] == '\\' && at[1] == 'x' && isxdigit((unsigned char)at[2]) &&
                          isxdigit((unsigned char)at[3]);
-        text_add(out, "%c", is_escape ? (int)strtol((char[]){at[2], at[3], 0}, NULL, 16) : *at);
+        text_add(out, "%c", is_escape ? (int)strtol((char[]){at[2], at[3], 0}, nullptr, 16) : *at);
         if (is_escape) at += 3;
     }
     return at + 1;
@@ -46,26 +46,26 @@ static bool ends_part(const char *begin, const char *at, enum part kind) {
     if (*at != '+' || length == 0) return false;
     bool is_hosted = kind == PART_NODE && strncmp(begin, HOSTED_PREFIX, strlen(HOSTED_PREFIX)) == 0;
     if (is_hosted && starts_with_dialect(at + 1)) return false;
-    return memchr(begin, '/', length) == NULL || (length > 3 && strncmp(at - 3, ".so", 3) == 0);
+    return memchr(begin, '/', length) == nullptr || (length > 3 && strncmp(at - 3, ".so", 3) == 0);
 }
 
-/* Returns the text after the part, or NULL. */
+/* Returns the text after the part, or nullptr. */
 static const char *read_part(const char *begin, enum part kind, char part[SHARED_PATH_SIZE]) {
     struct text t = text_begin(part, SHARED_PATH_SIZE);
     const char *at = begin;
     if (*at == '"') at = read_quoted(at, &t);
     else
         for (; *at != 0 && !ends_part(begin, at, kind); at++) text_add(&t, "%c", *at);
-    return t.is_cut || part[0] == 0 ? NULL : at;
+    return t.is_cut || part[0] == 0 ? nullptr : at;
 }
 
 bool node_name_parse(const char *name, struct node_name *out) {
     out->upgrade[0] = out->machine[0] = out->model[0] = 0;
     const char *at = read_part(name, PART_NODE, out->node);
-    if (at != NULL && strncmp(at, "->", 2) == 0) at = read_part(at + 2, PART_NODE, out->upgrade);
-    if (at != NULL && *at == '+') at = read_part(at + 1, PART_MACHINE, out->machine);
-    if (at != NULL && *at == '+') at = read_part(at + 1, PART_MODEL, out->model);
-    return at != NULL && *at == 0;
+    if (at != nullptr && strncmp(at, "->", 2) == 0) at = read_part(at + 2, PART_NODE, out->upgrade);
+    if (at != nullptr && *at == '+') at = read_part(at + 1, PART_MACHINE, out->machine);
+    if (at != nullptr && *at == '+') at = read_part(at + 1, PART_MODEL, out->model);
+    return at != nullptr && *at == 0;
 }
 
 /* ---- formatting ---- */
@@ -77,7 +77,7 @@ static void add_part(struct text *t, const char *separator, const char *part, bo
         text_add(t, "%s%s", separator, part);
         return;
     }
-    text_add(t, "%s\"%s", separator, strchr(part, '/') != NULL ? "" : "./");
+    text_add(t, "%s\"%s", separator, strchr(part, '/') != nullptr ? "" : "./");
     for (const char *at = part; *at != 0; at++)
         if (text_is_unsafe(part, at) || *at == '"' || *at == '\\')
             text_add(t, "\\x%02x", (unsigned char)*at);
@@ -97,7 +97,7 @@ static bool join_parts(const struct node_name *parts, bool quotes_paths, char ou
 static bool is_read_back(const char *name, const struct node_name *parts) {
     struct node_name read;
     for (const char *at = name; *at != 0; at++)
-        if (text_is_unsafe(name, at) || strchr(" #\"", *at) != NULL) return false;
+        if (text_is_unsafe(name, at) || strchr(" #\"", *at) != nullptr) return false;
     return node_name_parse(name, &read) && strcmp(read.node, parts->node) == 0 &&
            strcmp(read.upgrade, parts->upgrade) == 0 && strcmp(read.machine, parts->machine) == 0 &&
            strcmp(read.model, parts->model) == 0;

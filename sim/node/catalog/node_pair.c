@@ -14,19 +14,19 @@ static size_t pair_count;
 struct node_pair *node_pair_find(const struct node_impl *impl) {
     for (size_t i = 0; i < pair_count; i++)
         if (pairs[i].name == impl->name) return &pairs[i];
-    return NULL;
+    return nullptr;
 }
 
 const struct machine_impl *node_machine(const struct node_impl *impl) {
     const struct node_pair *pair = node_pair_find(impl);
-    return pair == NULL ? machine_table[0].impl : pair->machine;
+    return pair == nullptr ? machine_table[0].impl : pair->machine;
 }
 
-bool node_has_machine(const struct node_impl *impl) { return node_pair_find(impl) != NULL; }
+bool node_has_machine(const struct node_impl *impl) { return node_pair_find(impl) != nullptr; }
 
 const struct machine_impl *node_model(const struct node_impl *impl) {
     const struct node_pair *pair = node_pair_find(impl);
-    return pair == NULL ? NULL : pair->model;
+    return pair == nullptr ? nullptr : pair->model;
 }
 
 /* The functions of a library that was loaded again are others. */
@@ -35,7 +35,7 @@ static const struct node_impl *renew_pair(struct node_pair *pair, const struct n
     pair->impl.name = pair->name;
     struct node_facts facts = *node_facts(node);
     const struct shared_object *library = machine_library(pair->machine);
-    if (library != NULL) facts.machine_runtime = library->is_go ? RUNTIME_GO : RUNTIME_LIBRARY;
+    if (library != nullptr) facts.machine_runtime = library->is_go ? RUNTIME_GO : RUNTIME_LIBRARY;
     node_facts_fill(&pair->impl, facts);
     return &pair->impl;
 }
@@ -49,26 +49,26 @@ const struct node_impl *node_with_machine(const struct node_impl *node, const ch
     struct shared_error error;
     char name[NODE_NAME_SIZE];
     struct node_name parts;
-    if (node_pair_find(node) != NULL) node = node_pair_find(node)->node;
+    if (node_pair_find(node) != nullptr) node = node_pair_find(node)->node;
     bool is_named = node_name_parse(node->name, &parts) && strlen(machine) < sizeof parts.machine &&
                     strlen(model) < sizeof parts.model;
     snprintf(parts.machine, sizeof parts.machine, "%s", machine);
     snprintf(parts.model, sizeof parts.model, "%s", model);
     if (!is_named || !node_name_format(&parts, name)) {
         snprintf(problem->text, sizeof problem->text, "the paths are too long");
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < pair_count; i++)
         if (pairs[i].node == node && strcmp(pairs[i].name, name) == 0)
             return renew_pair(&pairs[i], node);
     const struct machine_impl *impl = machine_open(machine, &error);
     snprintf(problem->text, sizeof problem->text, "%s",
-             impl == NULL ? error.text : "there are too many pairs of a node and a machine");
-    if (impl == NULL || pair_count == PAIRS_MAX) return NULL;
-    const struct machine_impl *second = model[0] != 0 ? machine_open_model(model, &error) : NULL;
-    if (model[0] != 0 && second == NULL) {
+             impl == nullptr ? error.text : "there are too many pairs of a node and a machine");
+    if (impl == nullptr || pair_count == PAIRS_MAX) return nullptr;
+    const struct machine_impl *second = model[0] != 0 ? machine_open_model(model, &error) : nullptr;
+    if (model[0] != 0 && second == nullptr) {
         snprintf(problem->text, sizeof problem->text, "its model: %.380s", error.text);
-        return NULL;
+        return nullptr;
     }
     struct node_pair *pair = &pairs[pair_count++];
     pair->model = second;

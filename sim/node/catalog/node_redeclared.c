@@ -15,7 +15,7 @@ const struct node_impl *node_redeclare(const struct node_impl *impl, struct host
     host_copy.requirements = flags.bits[FLAG_REQUIREMENT];
     host_copy.variations = flags.bits[FLAG_VARIATION];
     original = impl;
-    if (node_hosted_make(&host_copy, &copy) != NULL) return NULL;
+    if (node_hosted_make(&host_copy, &copy) != nullptr) return nullptr;
     copy.name = impl->name;
     copy.is_strict = impl->is_strict;
     node_facts_fill(&copy, *node_facts(impl));

@@ -8,7 +8,7 @@
 #include "node/host/host_flags.h"
 #include "raftsim/node.h"
 
-/* Returns NULL if host.h forbids these flags for the node. The result is valid until the next call. */
+/* Returns nullptr if host.h forbids these flags for the node. The result is valid until the next call. */
 const struct node_impl *node_redeclare(const struct node_impl *impl, struct host_flag_set flags);
 /* Undoes that, and returns any other node as it is. */
 const struct node_impl *node_as_declared(const struct node_impl *impl);

@@ -33,7 +33,7 @@ static const struct node_impl *open_single(const char *name, bool is_on_command_
     if (program_is_meant(name)) return program_open(name, is_on_command_line, problem);
     struct shared_error error;
     const struct node_impl *impl = library_open(name, &error);
-    if (impl == NULL)
+    if (impl == nullptr)
         snprintf(problem->text, sizeof problem->text, "%s%s", error.text, shared_name_advice(name));
     return impl;
 }
@@ -48,14 +48,14 @@ static const struct node_impl *open_name(const char *name, bool is_on_command_li
                  "at most "
                  "%d bytes",
                  SHARED_PATH_SIZE - 1);
-        return NULL;
+        return nullptr;
     }
     const struct node_impl *impl = open_single(parts.node, is_on_command_line, problem);
-    if (impl != NULL && parts.upgrade[0] != 0) {
+    if (impl != nullptr && parts.upgrade[0] != 0) {
         const struct node_impl *upgrade = open_single(parts.upgrade, is_on_command_line, problem);
-        impl = upgrade != NULL ? node_with_upgrade(impl, upgrade, problem) : NULL;
+        impl = upgrade != nullptr ? node_with_upgrade(impl, upgrade, problem) : nullptr;
     }
-    if (impl == NULL || parts.machine[0] == 0) return impl;
+    if (impl == nullptr || parts.machine[0] == 0) return impl;
     return node_with_machine(impl, parts.machine, parts.model, problem);
 }
 
@@ -81,13 +81,13 @@ static const char *hash_builds(const struct node_impl *impl) {
 
 const char *node_build_id(const struct node_impl *impl) {
     struct node_pair *pair = node_pair_find(impl);
-    if (pair != NULL) {
+    if (pair != nullptr) {
         unsigned long long hash = machine_hash(pair->machine) + 3 * machine_hash(pair->model);
         snprintf(pair->build, sizeof pair->build, "%.60s-%016llx", node_build_id(pair->node), hash);
         return pair->build;
     }
     if (node_has(impl, HAS_TWO_BUILDS)) return hash_builds(impl);
-    if (node_facts(impl)->build != NULL) return node_facts(impl)->build;
+    if (node_facts(impl)->build != nullptr) return node_facts(impl)->build;
     const struct mutant *mutant = mutant_find(impl->name);
-    return mutant != NULL ? mutant_build_id(mutant) : build_id;
+    return mutant != nullptr ? mutant_build_id(mutant) : build_id;
 }

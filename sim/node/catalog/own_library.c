@@ -18,8 +18,8 @@ static void build_own_library(const char *file) {
         return;
     struct subprocess child;
     const struct subprocess_program program = {
-        .arguments = (const char *const[]){dev, "library", file, NULL}};
-    if (subprocess_start_program(&child, program, NULL)) subprocess_supervise(&child);
+        .arguments = (const char *const[]){dev, "library", file, nullptr}};
+    if (subprocess_start_program(&child, program, nullptr)) subprocess_supervise(&child);
 }
 
 const void *own_library_symbol(const char *directory, const char *name, const char *symbol,
@@ -31,11 +31,11 @@ const void *own_library_symbol(const char *directory, const char *name, const ch
         snprintf(problem->text, sizeof problem->text,
                  "cannot load %s: %s; build or install raftsim again", os_error.operation,
                  os_error_cause(&os_error));
-        return NULL;
+        return nullptr;
     }
     void *library = dlopen(path, RTLD_NOW | RTLD_LOCAL);
-    const void *address = library != NULL ? dlsym(library, symbol) : NULL;
-    if (address == NULL)
+    const void *address = library != nullptr ? dlsym(library, symbol) : nullptr;
+    if (address == nullptr)
         snprintf(problem->text, sizeof problem->text,
                  "cannot load %s; build or install raftsim again", dlerror());
     return address;

@@ -8,7 +8,7 @@
 
 #include "node_pair.h"
 
-/* Returns the address of a symbol of the library DIRECTORY/NAME, which stays loaded. NULL: `problem` has
+/* Returns the address of a symbol of the library DIRECTORY/NAME, which stays loaded. nullptr: `problem` has
  * the reason. */
 const void *own_library_symbol(const char *directory, const char *name, const char *symbol,
                                struct node_problem *problem);

@@ -42,14 +42,14 @@ bool program_is_meant(const char *path) {
 static const struct node_impl *fail(struct node_problem *problem, const char *reason) {
     struct text t = text_begin(problem->text, sizeof problem->text);
     text_add_printable(&t, reason);
-    return NULL;
+    return nullptr;
 }
 
 /* The lines after the first are the program's output, which usually explains a failed start. */
 static const struct node_impl *fail_with_output(struct node_problem *problem, char *reason) {
     const char *advice = limit_advice(limit_of_text(strchr(reason, '\n')));
     const char *first = strsep(&reason, "\n");
-    for (const char *line; (line = strsep(&reason, "\n")) != NULL;) {
+    for (const char *line; (line = strsep(&reason, "\n")) != nullptr;) {
         char printable[4 * PIPE_PROBLEM_SIZE];
         struct text t = text_begin(printable, sizeof printable);
         text_add_printable(&t, line);
@@ -57,9 +57,9 @@ static const struct node_impl *fail_with_output(struct node_problem *problem, ch
     }
     fail(problem, first);
     const size_t length = strlen(problem->text);
-    if (advice != NULL)
+    if (advice != nullptr)
         snprintf(problem->text + length, sizeof problem->text - length, "; %s", advice);
-    return NULL;
+    return nullptr;
 }
 
 /* The system reports both of these faults as if the script itself were missing. */
@@ -81,7 +81,7 @@ static void explain_first_line(const char *first_line, struct node_problem *prob
 static const struct node_impl *adopt(struct program *p, uint64_t hash, struct node_facts facts,
                                      struct node_problem *problem) {
     const char *declared = node_hosted_make(p->host, &p->impl);
-    if (declared != NULL) return fail(problem, declared);
+    if (declared != nullptr) return fail(problem, declared);
     facts.build = p->build;
     node_facts_fill(&p->impl, facts);
     p->impl.name = p->name;
@@ -101,7 +101,7 @@ static const struct node_impl *load(struct program *p, const char *path,
     if (path_has_suffix(path, SERVER_SUFFIX)) {
         struct text t = text_begin(reason, sizeof reason);
         const struct server_description *d = server_open(path, &t);
-        if (d == NULL) return fail(problem, reason);
+        if (d == nullptr) return fail(problem, reason);
         p->host = &d->impl;
         return adopt(
             p, d->hash,
@@ -124,10 +124,10 @@ static const struct node_impl *load(struct program *p, const char *path,
                     "it is neither a shared library nor a program; build a source file first, "
                     "or start a script with #!");
     p->host = pipe_open(path, node_language_of_file(path) == LANGUAGE_JAVA, &hash, reason);
-    if (p->host == NULL) {
+    if (p->host == nullptr) {
         fail_with_output(problem, reason);
         explain_first_line(first_line, problem);
-        return NULL;
+        return nullptr;
     }
     return adopt(p, hash, (struct node_facts){.runtime = RUNTIME_PIPE}, problem);
 }

@@ -12,7 +12,7 @@
 /* True if the file is a script or a binary, or at least cannot be a shared library. */
 bool program_is_meant(const char *path);
 /* Returns the implementation, whose name is the path. Unless `is_on_command_line`, it must already be
- * open. NULL: `problem` has the reason, and the program's output has gone to stderr. */
+ * open. nullptr: `problem` has the reason, and the program's output has gone to stderr. */
 const struct node_impl *program_open(const char *path, bool is_on_command_line,
                                      struct node_problem *problem);
 /* True if all of the user's code runs in programs that keep running between runs, and none in raftsim's process. */

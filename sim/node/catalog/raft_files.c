@@ -85,7 +85,7 @@ static bool is_same(struct raft_data a, struct raft_data b) {
 
 static void compare_bytes(const struct raft_stored *stored) {
     const struct raft_durable *d = &stored->durable;
-    if (d->snapshot != NULL && !is_same(stored->contents.state, state_bytes(d->snapshot)))
+    if (d->snapshot != nullptr && !is_same(stored->contents.state, state_bytes(d->snapshot)))
         stop("the snapshot", "its bytes differ from those that were saved");
     for (uint32_t i = 0; i < d->entry_count; i++) {
         raft_index index = stored->snapshot.index + 1 + i;
@@ -162,7 +162,7 @@ static void save(struct file_disk *d, node_id self, const struct disk *disk, uin
 
 /* Without a snapshot the disk goes back to the first one, which holds nothing but the members. */
 static void fill_disk(const struct raft_durable *d, struct disk *disk) {
-    if (d->snapshot == NULL && disk->snapshot.index > 0) disk_damage(disk, disk->snapshot.index);
+    if (d->snapshot == nullptr && disk->snapshot.index > 0) disk_damage(disk, disk->snapshot.index);
     disk->term = d->term;
     disk->vote = d->vote;
     disk->words[WORD_RECOVERING] = d->recovering;
@@ -171,7 +171,7 @@ static void fill_disk(const struct raft_durable *d, struct disk *disk) {
     disk->is_recovering = d->is_damaged || d->recovering != 0;
     disk->entry_count = d->entry_count;
     memcpy(disk->entries, d->entries, d->entry_count * sizeof d->entries[0]);
-    if (d->snapshot == NULL) return;
+    if (d->snapshot == nullptr) return;
     disk->snapshot =
         (struct node_snapshot){d->snapshot->index, d->snapshot->term, d->snapshot->state};
     convert_image(d->snapshot, &disk->image);

@@ -5,7 +5,7 @@
 
 struct raft_library {
     const struct node_impl *stepped;
-    const struct host_impl *hosted; /* NULL in the engine of reports. */
+    const struct host_impl *hosted; /* nullptr in the engine of reports. */
 };
 
 extern __attribute__((visibility("default"))) const struct raft_library raftsim_core;

@@ -47,7 +47,7 @@ static void add_flag(struct text *t, enum wording wording, const struct host_fla
         return;
     case WORDING_JAVA: text_add(t, "%s.%s", kinds[flag->kind], name); return;
     case WORDING_PIPE:
-        if (flag->json != NULL) text_add(t, "\"%s\"", flag->json);
+        if (flag->json != nullptr) text_add(t, "\"%s\"", flag->json);
         else text_add(t, "%s", flag->name);
         return;
     }
@@ -56,14 +56,14 @@ static void add_flag(struct text *t, enum wording wording, const struct host_fla
 static const struct host_flag *find_flag(const char *word, size_t length) {
     for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++)
         if (strlen(flag->name) == length && memcmp(flag->name, word, length) == 0) return flag;
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the id in a word such as "n3", or 0. */
 static unsigned long node_of(const char *word, size_t length) {
     bool is_node = length >= 2 && length <= 3 && word[0] == 'n' &&
                    strspn(word + 1, "0123456789") == length - 1;
-    return is_node ? strtoul(word + 1, NULL, 10) : 0;
+    return is_node ? strtoul(word + 1, nullptr, 10) : 0;
 }
 
 /* A Save of the lab is durable at once. Returns the length of the phrase that was replaced, or 0. */
@@ -86,7 +86,7 @@ void wording_add(struct text *t, enum wording wording, const char *text) {
         if (length == 0) length = 1;
         const struct host_flag *flag = find_flag(text, length);
         unsigned long node = wording == WORDING_LAB ? node_of(text, length) : 0;
-        if (flag != NULL) add_flag(t, wording, flag);
+        if (flag != nullptr) add_flag(t, wording, flag);
         else if (node != 0) text_add(t, "peer %lu", node - 1);
         else text_add(t, "%.*s", (int)length, text);
     }

@@ -49,15 +49,15 @@ static struct undecided *find_undecided(const struct files *f, struct files_plac
         struct undecided *u = &f->undecided[i];
         if (u->place.inode == place.inode && u->place.sector == place.sector) return u;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Without room the sector is durable, which a failed sync also allows. */
 static void add_undecided(struct files *f, struct files_place place) {
-    if (f->undecided == NULL)
-        f->undecided = files_reallocate(NULL, FILES_UNDECIDED_MAX * sizeof *f->undecided);
+    if (f->undecided == nullptr)
+        f->undecided = files_reallocate(nullptr, FILES_UNDECIDED_MAX * sizeof *f->undecided);
     if (f->undecided_count == FILES_UNDECIDED_MAX) return;
-    if (find_undecided(f, place) != NULL) return;
+    if (find_undecided(f, place) != nullptr) return;
     struct undecided *u = &f->undecided[f->undecided_count++];
     u->place = place;
     read_extent(f, IMAGE_DURABLE, extent_of(place, sector_size(f)), u->old);
@@ -83,7 +83,7 @@ void undecided_update(struct files *f, const struct file_operation *operation, b
         const uint32_t rest = (uint32_t)(operation->offset % sector_size(f));
         undecided_drop(f, inode, first + (rest > 0), UINT32_MAX);
         struct undecided *u = find_undecided(f, (struct files_place){inode, first});
-        if (u != NULL) memset(u->old + rest, 0, sector_size(f) - rest);
+        if (u != nullptr) memset(u->old + rest, 0, sector_size(f) - rest);
     } else if (operation->change == FILE_WRITE && has_failed) {
         for (uint32_t sector = first; sector <= last_sector(f, operation); sector++)
             add_undecided(f, (struct files_place){inode, sector});
@@ -131,7 +131,7 @@ static uint32_t count_file_sectors(const struct files *f, uint32_t inode) {
 }
 
 uint32_t files_sector_count(const struct files *f, const char *path) {
-    if (path != NULL) return count_file_sectors(f, file_calls_find(f, path));
+    if (path != nullptr) return count_file_sectors(f, file_calls_find(f, path));
     uint32_t count = 0;
     for (uint32_t i = 0; i < f->name_count; i++) count += count_file_sectors(f, nth_file(f, i));
     return count;
@@ -139,7 +139,7 @@ uint32_t files_sector_count(const struct files *f, const char *path) {
 
 struct files_place files_sector(const struct files *f, const char *path, uint32_t nth) {
     assert(nth < files_sector_count(f, path));
-    if (path != NULL) return nth_sector(f, file_calls_find(f, path), nth);
+    if (path != nullptr) return nth_sector(f, file_calls_find(f, path), nth);
     uint32_t i = 0;
     for (; nth >= count_file_sectors(f, nth_file(f, i)); i++)
         nth -= count_file_sectors(f, nth_file(f, i));

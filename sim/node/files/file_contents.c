@@ -21,12 +21,12 @@ static size_t smaller(size_t a, size_t b) { return a < b ? a : b; }
 /* ---- pages ---- */
 
 /* Pages move between file systems, so these have one pool. With it, later runs allocate nothing. */
-static _Thread_local struct file_page *free_pages;
+static thread_local struct file_page *free_pages;
 
 static struct file_page *take_page(void) {
     struct file_page *page = free_pages;
-    if (page != NULL) free_pages = page->next_free;
-    else page = shortage_realloc(NULL, sizeof *page, purpose);
+    if (page != nullptr) free_pages = page->next_free;
+    else page = shortage_realloc(nullptr, sizeof *page, purpose);
     page->references = 1;
     return page;
 }
@@ -167,5 +167,5 @@ void file_contents_share(struct file_contents *to, const struct file_contents *f
 void file_contents_free(struct file_contents *c) {
     file_contents_resize(c, 0);
     free(c->blocks);
-    while (free_pages != NULL) free(take_page());
+    while (free_pages != nullptr) free(take_page());
 }

@@ -35,9 +35,9 @@ static void reset_inode(struct inode *n) {
 }
 
 struct files *files_new(void) {
-    struct files *f = files_reallocate(NULL, sizeof *f);
+    struct files *f = files_reallocate(nullptr, sizeof *f);
     *f = (struct files){.operation_capacity = 16};
-    f->operations = files_reallocate(NULL, f->operation_capacity * sizeof *f->operations);
+    f->operations = files_reallocate(nullptr, f->operation_capacity * sizeof *f->operations);
     grow_inodes(f, INODE_ROOT + 1);
     files_clear(f);
     return f;
@@ -70,7 +70,7 @@ void files_clear(struct files *f) {
     f->last = f->last_of_crash = f->data_syncs = 0;
     f->durable_version++;
     f->undecided_count = f->lost_file_count = 0;
-    f->limit = NULL;
+    f->limit = nullptr;
     f->is_storing = f->uses_memory = false;
     f->lost[0] = '\0';
     files_end_faults(f);
@@ -88,7 +88,7 @@ bool files_is_full(const struct files *f) { return f->is_full; }
 
 const char *files_take_limit(struct files *f) {
     const char *limit = f->limit;
-    f->limit = NULL;
+    f->limit = nullptr;
     return limit;
 }
 

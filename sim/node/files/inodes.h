@@ -118,11 +118,11 @@ struct files {
     uint32_t kill_sector;               /* Of the planned FILES_TEAR_KILL, or 0. */
     uint32_t tear_count, undecided_count;
     struct files_tear tears[FILES_TEARS_MAX];
-    struct undecided *undecided; /* NULL until a sync fails. */
+    struct undecided *undecided; /* nullptr until a sync fails. */
     const char *limit;           /* See files_take_limit(). */
     char lost[250];              /* See files_lost(). */
     uint64_t crash_count;
-    struct lost_file *lost_files; /* A ring (lost_files.h); NULL: they are not watched. */
+    struct lost_file *lost_files; /* A ring (lost_files.h); nullptr: they are not watched. */
     uint32_t lost_file_count;
     struct open_file open[FILES_OPEN_MAX]; /* File n is open[n - 1]; valid below `open_count`. */
     /* The current names, by directory and then text. It has room for all inodes, because a power loss

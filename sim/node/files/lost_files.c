@@ -7,9 +7,9 @@
 #include "inodes.h"
 
 void lost_files_watch(struct files *f, bool is_on) {
-    if (is_on == (f->lost_files != NULL)) return;
+    if (is_on == (f->lost_files != nullptr)) return;
     free(f->lost_files);
-    f->lost_files = is_on ? files_reallocate(NULL, LOST_FILES_MAX * sizeof *f->lost_files) : NULL;
+    f->lost_files = is_on ? files_reallocate(nullptr, LOST_FILES_MAX * sizeof *f->lost_files) : nullptr;
     f->lost_file_count = 0;
 }
 
@@ -40,7 +40,7 @@ static bool has_durable_child(const struct files *f, uint32_t directory) {
 
 /* A directory matters if it takes files along that have no record of their own. */
 struct lost_file *lost_files_add(struct files *f, uint32_t inode) {
-    if (f->lost_files == NULL) return NULL;
+    if (f->lost_files == nullptr) return nullptr;
     struct lost_file *file = record_at(f, f->lost_file_count++);
     *file = (struct lost_file){.crash = f->crash_count, .inode = inode};
     file->is_settled = f->inodes[inode].is_directory;
@@ -63,7 +63,7 @@ void lost_files_end_crash(struct files *f) {
 
 static bool is_in_directory(const char *path, const char *directory) {
     const char *slash = strrchr(path, '/');
-    if (slash == NULL) return directory[0] == 0 || strcmp(directory, ".") == 0;
+    if (slash == nullptr) return directory[0] == 0 || strcmp(directory, ".") == 0;
     const size_t length = (size_t)(slash - path);
     return strncmp(path, directory, length) == 0 &&
            directory[length + (directory[length] == '/')] == 0;
@@ -71,7 +71,7 @@ static bool is_in_directory(const char *path, const char *directory) {
 
 static bool is_used(const struct lost_file *file, enum file_use use, const char *path,
                     uint32_t inode) {
-    if (path == NULL) return file->inode == inode;
+    if (path == nullptr) return file->inode == inode;
     while (strncmp(path, "./", 2) == 0) path += 2;
     if (use == USE_LIST) return file->has_lost_name && is_in_directory(file->path, path);
     return strcmp(file->path, path) == 0;

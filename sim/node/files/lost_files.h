@@ -29,13 +29,13 @@ struct lost_file {
     char words[200];
 };
 
-/* Begins the record of a file in the present crash. NULL: there are no records. */
+/* Begins the record of a file in the present crash. nullptr: there are no records. */
 struct lost_file *lost_files_add(struct files *f, uint32_t inode);
 /* Completes those records, once the current image is the one that has survived. */
 void lost_files_end_crash(struct files *f);
 
 enum file_use { USE_STAT, USE_OPEN, USE_LIST, USE_READ, USE_REPLACE };
-/* The file has that path or, if that is NULL, that inode. USE_OPEN has both. */
+/* The file has that path or, if that is nullptr, that inode. USE_OPEN has both. */
 void lost_files_note(struct files *f, enum file_use use, const char *path, uint32_t inode);
 
 #endif

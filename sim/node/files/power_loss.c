@@ -173,7 +173,7 @@ void files_describe_unsynced(const struct files *f, uint32_t count, struct text 
         const struct file_operation *operation = &f->operations[i];
         bool is_name = operation->change == FILE_NAME;
         if (operation->change == FILE_WRITE) report_bytes(&r, operation, false);
-        else report_change(&r, operation, is_name ? names->queued.bytes + name_at : NULL);
+        else report_change(&r, operation, is_name ? names->queued.bytes + name_at : nullptr);
         if (is_name) name_at += operation->size;
     }
     if (r.nth <= count) report_memory(&r);
@@ -181,13 +181,13 @@ void files_describe_unsynced(const struct files *f, uint32_t count, struct text 
     *out = r.words;
 }
 
-/* NULL: the file gets no report of its own. */
+/* nullptr: the file gets no report of its own. */
 static struct file_report *report_of(struct power_loss *p, uint32_t inode) {
     for (uint32_t i = 0; i < p->file_count; i++)
         if (p->by_file[i].file->inode == inode) return &p->by_file[i];
     struct lost_file *file =
-        p->file_count < LOST_FILES_MAX ? lost_files_add(p->files, inode) : NULL;
-    if (file == NULL) return NULL;
+        p->file_count < LOST_FILES_MAX ? lost_files_add(p->files, inode) : nullptr;
+    if (file == nullptr) return nullptr;
     p->by_file[p->file_count] = (struct file_report){
         file, begin_report(p->files, text_begin(file->words, sizeof file->words))};
     return &p->by_file[p->file_count++];
@@ -196,7 +196,7 @@ static struct file_report *report_of(struct power_loss *p, uint32_t inode) {
 static void lose_bytes(struct power_loss *p, const struct file_operation *write, bool is_garbage) {
     struct file_report *own = report_of(p, write->inode);
     report_bytes(&p->report, write, is_garbage);
-    if (own == NULL) return;
+    if (own == nullptr) return;
     own->report.truncated = p->report.truncated;
     report_bytes(&own->report, write, is_garbage);
 }
@@ -210,7 +210,7 @@ static const struct files_tear *find_tear(const struct power_loss *p, uint32_t s
         if (tear->nth == p->report.nth && tear->sector == sector && tear->kind != FILES_TEAR_END)
             return tear;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* The number of sectors before the end that a tear gives the visited write, or UINT32_MAX. */
@@ -227,7 +227,7 @@ static uint32_t find_end(const struct power_loss *p) {
 
 /* True if the visited operation, which has at most one sector, is lost by a tear. */
 static bool is_torn(const struct power_loss *p) {
-    return find_tear(p, 0) != NULL || find_end(p) == 0;
+    return find_tear(p, 0) != nullptr || find_end(p) == 0;
 }
 
 static void freeze(struct power_loss *p, uint32_t inode, uint32_t first, uint32_t last) {
@@ -244,7 +244,7 @@ static bool is_frozen(const struct power_loss *p, uint32_t inode, uint32_t secto
 static struct frozen_size *find_frozen_size(struct power_loss *p, uint32_t inode) {
     for (struct frozen_size *z = p->sizes; z < p->sizes + p->size_count; z++)
         if (z->inode == inode) return z;
-    return NULL;
+    return nullptr;
 }
 
 /* The blocks after that of `cut` are new ones, which the durable file does not refer to. */
@@ -258,21 +258,21 @@ static void freeze_size(struct power_loss *p, uint32_t inode, uint64_t cut) {
 
 static void visit_undecided(struct power_loss *p, const struct undecided *u) {
     if (p->report.nth <= p->kept) {
-        if (!is_torn(p) && find_tear(p, 1) == NULL) return;
+        if (!is_torn(p) && find_tear(p, 1) == nullptr) return;
         freeze(p, u->place.inode, u->place.sector, u->place.sector);
     }
     undecided_revert(p->files, u);
     report_undecided(&p->report, u);
     struct file_report *own = report_of(p, u->place.inode);
-    if (own != NULL) report_undecided(&own->report, u);
+    if (own != nullptr) report_undecided(&own->report, u);
 }
 
 static void lose_change(struct power_loss *p, const struct file_operation *operation,
                         const uint8_t *data) {
     struct file_report *own = report_of(p, operation->inode);
     report_change(&p->report, operation, data);
-    if (own != NULL) report_change(&own->report, operation, data);
-    if (own != NULL && operation->change == FILE_NAME) own->file->has_lost_name = true;
+    if (own != nullptr) report_change(&own->report, operation, data);
+    if (own != nullptr && operation->change == FILE_NAME) own->file->has_lost_name = true;
     const bool is_ordered = operation->change == FILE_NAME || precedes_names(p->files, operation);
     if (is_ordered && operation->number < p->first_lost) p->first_lost = operation->number;
 }
@@ -291,15 +291,15 @@ static void visit_name(struct power_loss *p, const struct file_operation *name,
 /* A file that loses a second change of its size loses all later writes, which is always legal. */
 static void visit_resize(struct power_loss *p, const struct file_operation *resize) {
     struct frozen_size *frozen = find_frozen_size(p, resize->inode);
-    if (p->report.nth <= p->kept && !is_torn(p) && frozen == NULL) {
+    if (p->report.nth <= p->kept && !is_torn(p) && frozen == nullptr) {
         if (resize->offset < p->files->inodes[resize->inode].contents[IMAGE_DURABLE].size)
             p->report.truncated = resize->inode;
-        inodes_apply(p->files, IMAGE_DURABLE, resize, NULL);
+        inodes_apply(p->files, IMAGE_DURABLE, resize, nullptr);
         return;
     }
-    if (frozen != NULL) frozen->limit = 0;
+    if (frozen != nullptr) frozen->limit = 0;
     else if (is_torn(p)) freeze_size(p, resize->inode, resize->offset);
-    lose_change(p, resize, NULL);
+    lose_change(p, resize, nullptr);
 }
 
 /* The bytes depend only on their place, so that shrinking does not change them. */
@@ -342,10 +342,10 @@ static void zero_cut_bytes(struct files *f, struct frozen_size *frozen, uint32_t
 static void visit_part(struct power_loss *p, const struct file_operation *part, const uint8_t *data,
                        const struct files_tear *tear) {
     const uint32_t sector = first_sector(p->files, part);
-    const bool is_garbage = tear != NULL && tear->kind == FILES_TEAR_GARBAGE;
-    const bool is_lost = tear != NULL || is_frozen(p, part->inode, sector);
+    const bool is_garbage = tear != nullptr && tear->kind == FILES_TEAR_GARBAGE;
+    const bool is_lost = tear != nullptr || is_frozen(p, part->inode, sector);
     struct frozen_size *frozen = find_frozen_size(p, part->inode);
-    if (frozen != NULL && !is_lost) zero_cut_bytes(p->files, frozen, sector);
+    if (frozen != nullptr && !is_lost) zero_cut_bytes(p->files, frozen, sector);
     if (is_garbage) write_garbage(p->files, part);
     if (is_lost) lose_bytes(p, part, is_garbage);
     else inodes_apply(p->files, IMAGE_DURABLE, part, data);
@@ -366,10 +366,10 @@ static void visit_head(struct power_loss *p, const struct file_operation *head,
     const struct files_tear *whole = find_tear(p, 0);
     const struct file_operation grow = {FILE_RESIZE, inode, .offset = head->offset + head->size};
     if (grow.offset > p->files->inodes[inode].contents[IMAGE_DURABLE].size)
-        inodes_apply(p->files, IMAGE_DURABLE, &grow, NULL);
+        inodes_apply(p->files, IMAGE_DURABLE, &grow, nullptr);
     for (uint32_t sector = first; sector <= last_sector(p->files, head); sector++) {
         const struct file_operation part = part_of(p->files, head, sector);
-        const struct files_tear *tear = whole != NULL ? whole : find_tear(p, 1 + sector - first);
+        const struct files_tear *tear = whole != nullptr ? whole : find_tear(p, 1 + sector - first);
         visit_part(p, &part, data + (part.offset - head->offset), tear);
     }
 }
@@ -393,8 +393,8 @@ static void visit_write(struct power_loss *p, const struct file_operation *write
     const uint32_t first = first_sector(p->files, write), before_end = find_end(p);
     const bool ends_early = before_end <= last_sector(p->files, write) - first;
     struct file_operation head = *write;
-    if (p->report.nth > p->kept || (whole != NULL && whole->kind == FILES_TEAR_OLD)) head.size = 0;
-    if (frozen != NULL) head = head_of(&head, frozen->limit);
+    if (p->report.nth > p->kept || (whole != nullptr && whole->kind == FILES_TEAR_OLD)) head.size = 0;
+    if (frozen != nullptr) head = head_of(&head, frozen->limit);
     if (ends_early) head = head_of(&head, sector_start(p->files, first + before_end));
     if (head.size > 0) visit_head(p, &head, data);
 
@@ -403,7 +403,7 @@ static void visit_write(struct power_loss *p, const struct file_operation *write
     tail.size -= head.size;
     if (tail.size > 0) lose_bytes(p, &tail, false);
     freeze_torn_sectors(p, write);
-    if (ends_early && frozen == NULL) freeze_size(p, write->inode, FILES_SIZE_MAX);
+    if (ends_early && frozen == nullptr) freeze_size(p, write->inode, FILES_SIZE_MAX);
 }
 
 /* ---- all writes ---- */
@@ -464,17 +464,17 @@ uint32_t files_crash(struct files *f, uint64_t issued, uint32_t kept) {
 
 /* The number of aligned units of this size that an operation touches; 0 if it is no write. */
 static uint32_t units_of(const struct file_operation *operation, uint32_t unit) {
-    if (operation == NULL || operation->change != FILE_WRITE) return 0;
+    if (operation == nullptr || operation->change != FILE_WRITE) return 0;
     return (uint32_t)(1 + (operation->offset + operation->size - 1) / unit -
                       operation->offset / unit);
 }
 
-/* NULL if there is no operation after `issued` that a kill can cut short. */
+/* nullptr if there is no operation after `issued` that a kill can cut short. */
 static const struct file_operation *in_progress(const struct files *f, uint64_t issued) {
     uint32_t i = f->operations[0].older;
     while (f->operations[i].number > issued + 1) i = f->operations[i].older;
     const struct file_operation *next = &f->operations[i];
-    return next->number == issued + 1 && !next->is_store ? next : NULL;
+    return next->number == issued + 1 && !next->is_store ? next : nullptr;
 }
 
 static uint32_t kill_unit(const struct files *f) {
@@ -501,7 +501,7 @@ uint32_t files_crash_writing(struct files *f, uint64_t issued, uint32_t kept) {
     text_add(&words, " bytes %" PRIu64 "..%" PRIu64 " of the write in progress", end,
              write->offset + write->size);
     struct lost_file *file = lost_files_add(f, write->inode);
-    if (file != NULL) memcpy(file->words, f->lost, sizeof file->words - 1);
+    if (file != nullptr) memcpy(file->words, f->lost, sizeof file->words - 1);
     lost_files_end_crash(f);
     journal_shorten(f, (uint32_t)(end - write->offset));
     return 1;

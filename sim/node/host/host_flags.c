@@ -64,10 +64,10 @@ const struct host_flag host_flags[] = {
     CAPABILITY(HUNG_DISKS, "hung_disks", OPTIONAL,
                .meaning = "With check-quorum, a leader whose syncs do not complete steps down or "
                           "blocks. A disk may then hang throughout the liveness phase."),
-    CAPABILITY(OPTIONS, NULL, .mixing = MIXING_OWN,
+    CAPABILITY(OPTIONS, nullptr, .mixing = MIXING_OWN,
                .meaning = "The node declares options of its own, which campaigns vary. Outside C, "
                           "declaring an option implies this flag."),
-    CAPABILITY(EXTENDED_FILES, NULL, .mixing = MIXING_OWN,
+    CAPABILITY(EXTENDED_FILES, nullptr, .mixing = MIXING_OWN,
                .meaning = "The node calls stat(), fstat(), link() or sync_directory_async(). "
                           "These calls also work without the flag."),
     CAPABILITY(ENDS_COMMANDS, "ends_commands", OPTIONAL,
@@ -152,11 +152,11 @@ const struct host_flag host_flags[] = {
             "HOST_TASKS. The goroutine and threaded modes do so by themselves if status() meets a "
             "held lock. Rust has DEFERS_STATUS instead, Python's raftsim.aio has defers_status(), "
             "and a Java node with threads returns a null status."),
-    VARIATION(STALL_POINTS, NULL,
+    VARIATION(STALL_POINTS, nullptr,
               .meaning = "An event takes more than 32 locks, so delays should reach the first "
                          "stall_points of them, at most 4,096. Needs HOST_TASKS. In Go, Rust and "
                          "the pipe protocol, that number implies this flag."),
-    VARIATION(FIRST_INDEX, NULL,
+    VARIATION(FIRST_INDEX, nullptr,
               .meaning =
                   "The log of a new cluster starts at first_index, so that large indexes are "
                   "tested. Outside C and C++, that number implies this flag."),

@@ -18,7 +18,7 @@ struct host_flag {
     enum host_flag_kind kind;
     uint32_t bit;
     const char *name; /* In host.h. */
-    /* In the pipe protocol. NULL: a program has no word for it, because other fields imply it. */
+    /* In the pipe protocol. nullptr: a program has no word for it, because other fields imply it. */
     const char *json;
     uint32_t level;          /* The lowest level at which a node may declare it. */
     const char *below_level; /* Why a node of a lower level is refused. */

@@ -32,19 +32,19 @@ static inline uint32_t host_kv_types(const struct host_impl *host) {
     return host_is_server(host) ? host->kv_types : 0;
 }
 
-/* Returns the name of a store's own operation, or NULL after the last one. */
+/* Returns the name of a store's own operation, or nullptr after the last one. */
 static inline const char *host_kv_call(const struct host_impl *host, uint32_t number) {
     const bool exists = host->version >= HOST_VERSION_EXTENDED && number < HOST_KV_CALLS_MAX;
-    return exists && host->kv_calls[number][0] != 0 ? host->kv_calls[number] : NULL;
+    return exists && host->kv_calls[number][0] != 0 ? host->kv_calls[number] : nullptr;
 }
 
 static inline bool host_names_leader(const struct host_impl *host) {
-    return host_is_server(host) && host->level == 0 && host->leader != NULL;
+    return host_is_server(host) && host->level == 0 && host->leader != nullptr;
 }
 
 static inline bool host_has_tcp(const struct host_impl *host) {
     return host_is_server(host) && (host->capabilities & HOST_DISCONNECTS) &&
-           host->tcp_fault != NULL;
+           host->tcp_fault != nullptr;
 }
 
 /* The members that `from` lacks are 0 in the copy. */

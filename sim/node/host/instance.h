@@ -32,7 +32,7 @@ struct instance {
     uint64_t handled_order;        /* The age of the last packet that it has handled. */
     struct host_schedule schedule; /* For the next event; a crash cancels it. */
     uint64_t stall_end_us;         /* On the clock of host.now_us. */
-    bool *shown_in_status; /* A copy of calls.is_in_status that outlives the process, or NULL. */
+    bool *shown_in_status; /* A copy of calls.is_in_status that outlives the process, or nullptr. */
     /* The node handles an event in a single call, so a schedule could repeat a stall in it. */
     bool may_stall;
     void *owner; /* For the functions of struct host that the driver supplies. */
@@ -68,7 +68,7 @@ struct instance {
     uint64_t leader_term;
 };
 
-/* Returns an array, or NULL if there is no memory. A large one comes from the kernel, which clears
+/* Returns an array, or nullptr if there is no memory. A large one comes from the kernel, which clears
  * only the pages that a run uses. */
 struct instance *instances_new(uint32_t count);
 void instances_free(struct instance *instances, uint32_t count);

@@ -15,7 +15,7 @@ const char *panic_limit_reason(const char *kind) {
     for (size_t i = 0; i < sizeof limits / sizeof limits[0]; i++)
         if (strcmp(kind, limits[i].kind) == 0) return limits[i].reason;
     static char reason[400];
-    if (strncmp(kind, PANIC_NOT_SIMULATED, strlen(PANIC_NOT_SIMULATED)) != 0) return NULL;
+    if (strncmp(kind, PANIC_NOT_SIMULATED, strlen(PANIC_NOT_SIMULATED)) != 0) return nullptr;
     snprintf(reason, sizeof reason, "%s", kind + strlen(PANIC_NOT_SIMULATED));
     return reason;
 }

@@ -7,7 +7,7 @@
 
 /* The runtimes for threads and goroutines end a node at a limit with a panic of a reserved kind. A
  * correct node can get there, if requests pile up while raftsim delays it. Returns a static text that
- * says why the run is undecided, or NULL for any other kind. */
+ * says why the run is undecided, or nullptr for any other kind. */
 const char *panic_limit_reason(const char *kind);
 
 #endif

@@ -38,7 +38,7 @@ static uint64_t word_at(const unsigned char *bytes, size_t i) {
 }
 
 static bool get(const unsigned char *bytes, size_t size, uint64_t header[HEADER_WORDS]) {
-    if (bytes == NULL || size < HEADER_SIZE) return false;
+    if (bytes == nullptr || size < HEADER_SIZE) return false;
     for (size_t i = 0; i < HEADER_WORDS; i++) header[i] = word_at(bytes, i);
     uint64_t pattern = pattern_of(header), difference = 0;
     size_t count = size / WORD;

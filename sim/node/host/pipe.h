@@ -10,7 +10,7 @@
 enum { PIPE_PROBLEM_SIZE = 4096 };
 
 /* Runs the program to read its declarations, and returns an implementation that is valid until the
- * process ends. `hash` identifies the file and its hello. NULL: `problem` has the reason, and from
+ * process ends. `hash` identifies the file and its hello. nullptr: `problem` has the reason, and from
  * its second line the end of the program's output. */
 const struct host_impl *pipe_open(const char *path, bool is_jvm, uint64_t *hash,
                                   char problem[PIPE_PROBLEM_SIZE]);

@@ -57,7 +57,7 @@ bool pipe_child_read_output(struct pipe_child *c) {
 const char *pipe_child_output(struct pipe_child *c) {
     static const char cut[] = "(earlier output omitted) ";
     size_t size = c->output_size;
-    if (size == 0) return NULL;
+    if (size == 0) return nullptr;
     if (c->event_output_bytes > size) memcpy(c->output, cut, sizeof cut - 1);
     for (size_t i = 0; i < size; i++)
         if (c->output[i] == 0) c->output[i] = '?';
@@ -85,7 +85,7 @@ bool pipe_child_fail(struct pipe_child *c, const char *kind, const char *format,
     if (c->group.is_running) drain_output(c);
     process_group_stop(&c->group);
     const char *output = pipe_child_output(c);
-    if (output != NULL) text_add(&text, "\n%s", last_lines(output));
+    if (output != nullptr) text_add(&text, "\n%s", last_lines(output));
     return false;
 }
 
@@ -116,7 +116,7 @@ static bool fail_closed(struct pipe_child *c) {
 
 bool pipe_child_start(struct pipe_child *c, const char *path) {
     /* Without a fixed hash seed, the order of a Python set differs between processes. */
-    static const char *const defaults[] = {"RAFTSIM_PIPE", "1", "PYTHONHASHSEED", "0", NULL};
+    static const char *const defaults[] = {"RAFTSIM_PIPE", "1", "PYTHONHASHSEED", "0", nullptr};
     const char *limit = getenv(memory_variable), *end = "";
     process_group_stop(&c->group);
     pipe_child_begin_event(c);
@@ -124,10 +124,10 @@ bool pipe_child_start(struct pipe_child *c, const char *path) {
     c->sampled_at = clock_seconds();
     c->is_starting = true;
     c->memory_max_mib = MEMORY_MIB_DEFAULT;
-    if (limit != NULL) end = parse_number(limit, UINT32_MAX, &c->memory_max_mib);
-    if (end == NULL || *end != 0 || c->memory_max_mib == 0)
+    if (limit != nullptr) end = parse_number(limit, UINT32_MAX, &c->memory_max_mib);
+    if (end == nullptr || *end != 0 || c->memory_max_mib == 0)
         return pipe_child_fail(c, "start", "%s must be a positive number", memory_variable);
-    return process_group_start(&c->group, (const char *[]){path, NULL}, defaults, c->kind) ||
+    return process_group_start(&c->group, (const char *[]){path, nullptr}, defaults, c->kind) ||
            pipe_child_fail(c, "start", "cannot start the program: %s: %s", os_error.operation,
                            strerror(os_error.number));
 }
@@ -226,11 +226,11 @@ static bool read_input(struct pipe_child *c) {
 }
 
 const char *pipe_child_receive(struct pipe_child *c, size_t *length) {
-    char *end = NULL;
-    while (end == NULL) {
+    char *end = nullptr;
+    while (end == nullptr) {
         size_t unscanned = c->input.size - c->input_scanned;
         if (unscanned > 0) end = memchr(c->input.bytes + c->input_scanned, '\n', unscanned);
-        if (end == NULL && !read_input(c)) return NULL;
+        if (end == nullptr && !read_input(c)) return nullptr;
     }
     const char *line = c->input.bytes + c->input_read;
     *end = 0;
@@ -240,7 +240,7 @@ const char *pipe_child_receive(struct pipe_child *c, size_t *length) {
     if (++c->event_lines <= EVENT_LINES_MAX && c->event_bytes <= EVENT_MIB_MAX << 20) return line;
     pipe_child_fail(c, "flood", "the program wrote more than %d calls or %d MiB in one event",
                     EVENT_LINES_MAX, EVENT_MIB_MAX);
-    return NULL;
+    return nullptr;
 }
 
 bool pipe_child_end_event(struct pipe_child *c) {

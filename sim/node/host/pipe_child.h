@@ -34,7 +34,7 @@ struct pipe_child {
     double start_cpu_seconds; /* The CPU time of the program at the last sample of its start. */
 };
 
-/* Each function that returns false or NULL has killed the program, and has set `failure`. */
+/* Each function that returns false or nullptr has killed the program, and has set `failure`. */
 
 bool pipe_child_start(struct pipe_child *c, const char *path);
 /* Resets the limits and the output for a new event. */
@@ -47,7 +47,7 @@ const char *pipe_child_receive(struct pipe_child *c, size_t *length);
 bool pipe_child_read_output(struct pipe_child *c);
 /* Rejects lines after the end of the event, and checks the limits. */
 bool pipe_child_end_event(struct pipe_child *c);
-/* Returns the output of the event, or its end if it is long. NULL: there is none. */
+/* Returns the output of the event, or its end if it is long. nullptr: there is none. */
 const char *pipe_child_output(struct pipe_child *c);
 /* Kills the program. Returns false. */
 __attribute__((format(printf, 3, 4))) bool pipe_child_fail(struct pipe_child *c, const char *kind,

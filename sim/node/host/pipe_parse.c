@@ -16,7 +16,7 @@ struct cursor {
 };
 
 char *pipe_reserve(struct pipe_buffer *b, size_t size) {
-    if (b->bytes != NULL && b->capacity - b->size >= size) return b->bytes + b->size;
+    if (b->bytes != nullptr && b->capacity - b->size >= size) return b->bytes + b->size;
     b->capacity = 2 * (b->size + size) + 1;
     b->bytes = shortage_realloc(b->bytes, b->capacity, "allocate a buffer for the program");
     return b->bytes + b->size;
@@ -35,12 +35,12 @@ static inline bool take(struct cursor *c, char expected) {
 
 /* ---- strings ---- */
 
-/* Reads \uXXXX. Returns the address after it, or NULL. */
+/* Reads \uXXXX. Returns the address after it, or nullptr. */
 static const char *read_code_unit(const char *at, uint32_t *out) {
-    if (at[0] != '\\' || at[1] != 'u') return NULL;
+    if (at[0] != '\\' || at[1] != 'u') return nullptr;
     *out = 0;
     for (const char *digit = at + 2; digit < at + 6; digit++) {
-        if (!isxdigit((unsigned char)*digit)) return NULL;
+        if (!isxdigit((unsigned char)*digit)) return nullptr;
         *out = *out << 4 | (uint32_t)(*digit <= '9' ? *digit - '0' : (*digit | ' ') - 'a' + 10);
     }
     return at + 6;
@@ -54,21 +54,21 @@ static char *put_utf8(char *out, uint32_t code) {
     return out;
 }
 
-/* Returns the end of the decoded bytes, or NULL. A lone surrogate becomes U+FFFD. So does U+0000,
+/* Returns the end of the decoded bytes, or nullptr. A lone surrogate becomes U+FFFD. So does U+0000,
  * because it would cut off the rest of a message or a file name. */
 static char *decode_escape(struct cursor *c, char *out) {
     static const char letters[] = "\"\\/bfnrt", meanings[] = "\"\\/\b\f\n\r\t";
-    const char *letter = c->at[1] != 0 ? strchr(letters, c->at[1]) : NULL;
-    if (letter != NULL) {
+    const char *letter = c->at[1] != 0 ? strchr(letters, c->at[1]) : nullptr;
+    if (letter != nullptr) {
         c->at += 2;
         *out = meanings[letter - letters];
         return out + 1;
     }
     uint32_t code, low;
     const char *end = read_code_unit(c->at, &code);
-    if (end == NULL) return NULL;
-    const char *pair_end = (code & 0xfc00) == 0xd800 ? read_code_unit(end, &low) : NULL;
-    const bool is_pair = pair_end != NULL && (low & 0xfc00) == 0xdc00;
+    if (end == nullptr) return nullptr;
+    const char *pair_end = (code & 0xfc00) == 0xd800 ? read_code_unit(end, &low) : nullptr;
+    const bool is_pair = pair_end != nullptr && (low & 0xfc00) == 0xdc00;
     c->at = is_pair ? pair_end : end;
     if (is_pair) return put_utf8(out, 0x10000 + ((code & 0x3ff) << 10 | (low & 0x3ff)));
     return put_utf8(out, code == 0 || (code & 0xf800) == 0xd800 ? 0xfffd : code);
@@ -82,7 +82,7 @@ static bool decode_string(struct cursor *c, const char **text, uint32_t *size) {
         if (*c->at == 0) return false;
         if (*c->at == '\\') out = decode_escape(c, out);
         else *out++ = *c->at++;
-        if (out == NULL) return false;
+        if (out == nullptr) return false;
     }
     *size = (uint32_t)(out - *text);
     *out = *c->at++;
@@ -140,7 +140,7 @@ static bool parse_children(struct cursor *c, char closer, uint32_t depth, uint32
     c->at++;
     if (take(c, closer)) return true;
     do {
-        const char *name = NULL;
+        const char *name = nullptr;
         uint32_t size = 0;
         if (closer == '}' && !(take(c, '"') && parse_string(c, &name, &size) && take(c, ':')))
             return false;
@@ -188,8 +188,8 @@ const struct pipe_value *pipe_parse(struct pipe_parser *p, const char *line, siz
     p->values.size = p->unescaped.size = 0;
     /* Decoding only shortens, so this buffer does not move while the line is read. */
     pipe_reserve(&p->unescaped, length);
-    const bool is_object = skip_blanks(&c) == '{' && parse_value(&c, NULL, 0, 0);
+    const bool is_object = skip_blanks(&c) == '{' && parse_value(&c, nullptr, 0, 0);
     if (is_object) skip_blanks(&c);
     *mistake = (size_t)(c.at - line);
-    return is_object && *mistake == length ? (const struct pipe_value *)p->values.bytes : NULL;
+    return is_object && *mistake == length ? (const struct pipe_value *)p->values.bytes : nullptr;
 }

@@ -7,7 +7,6 @@
 #ifndef PIPE_PARSE_H
 #define PIPE_PARSE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -38,7 +37,7 @@ struct pipe_parser {
 };
 
 /* Parses a line of `length` bytes, which a 0 follows. The object is valid until the line or the parser
- * changes. NULL: the line is no JSON object, and `mistake` has the offset at which that shows. */
+ * changes. nullptr: the line is no JSON object, and `mistake` has the offset at which that shows. */
 const struct pipe_value *pipe_parse(struct pipe_parser *p, const char *line, size_t length,
                                     size_t *mistake);
 

@@ -23,7 +23,7 @@ static struct input {
 } inputs[INPUTS_MAX];
 static uint32_t known_count, read_count;
 
-/* The list is in memory that the children share; NULL: no list is kept. */
+/* The list is in memory that the children share; nullptr: no list is kept. */
 static struct {
     size_t length;
     char text[LIST_SIZE];
@@ -42,8 +42,8 @@ bool real_input_hash(const char *path, uint64_t *hash) {
 /* The sum does not depend on the order of the names. A program does not see raftsim's own output. */
 static bool hash_directory(const char *path, uint64_t *hash) {
     DIR *directory = opendir(path);
-    if (directory == NULL) return false;
-    for (const struct dirent *e; (e = readdir(directory)) != NULL;)
+    if (directory == nullptr) return false;
+    for (const struct dirent *e; (e = readdir(directory)) != nullptr;)
         if (strcmp(e->d_name, "raftsim-out") != 0)
             *hash += XXH3_64bits(e->d_name, strlen(e->d_name));
     closedir(directory);
@@ -56,7 +56,7 @@ static bool examine(const char *path, struct input *out) {
 }
 
 static void add_to_list(const char *path, uint64_t hash) {
-    if (kept_inputs == NULL || strchr(path, '\n') != NULL) return;
+    if (kept_inputs == nullptr || strchr(path, '\n') != nullptr) return;
     if (kept_inputs->length + HASH_DIGITS + strlen(path) + sizeof " \n" > sizeof kept_inputs->text)
         return;
     kept_inputs->length += (size_t)snprintf(kept_inputs->text + kept_inputs->length,
@@ -67,7 +67,7 @@ static void add_to_list(const char *path, uint64_t hash) {
 /* The threads of the model checker call this, too, so it writes only if it must. */
 void real_inputs_forget(void) {
     if (read_count > 0) read_count = 0;
-    if (kept_inputs != NULL && kept_inputs->length > 0)
+    if (kept_inputs != nullptr && kept_inputs->length > 0)
         kept_inputs->text[kept_inputs->length = 0] = 0;
 }
 
@@ -92,44 +92,44 @@ void real_inputs_cite(struct violation *v) {
     if (read_count == 0) return;
     struct evidence *e = violation_add_evidence(
         v, 0, 0, "the real files that were read have the hash %016" PRIx64, sum);
-    if (e != NULL) e->is_detail = true;
+    if (e != nullptr) e->is_detail = true;
 }
 
 /* ---- lists ---- */
 
 /* Without the memory, a saved run only lacks its list. */
 void real_inputs_keep_list(bool is_kept) {
-    if (kept_inputs != NULL) shared_memory_free(kept_inputs, sizeof *kept_inputs);
-    kept_inputs = is_kept ? shared_memory_new(sizeof *kept_inputs) : NULL;
+    if (kept_inputs != nullptr) shared_memory_free(kept_inputs, sizeof *kept_inputs);
+    kept_inputs = is_kept ? shared_memory_new(sizeof *kept_inputs) : nullptr;
 }
 
 char *real_inputs_list(void) {
-    return kept_inputs != NULL && kept_inputs->length > 0 ? kept_inputs->text : NULL;
+    return kept_inputs != nullptr && kept_inputs->length > 0 ? kept_inputs->text : nullptr;
 }
 
-/* Returns NULL if the input of this line is the same. */
+/* Returns nullptr if the input of this line is the same. */
 static const char *find_changed_input(const char *line, const char *path) {
     char digits[HASH_DIGITS + 2];
     struct input now = {0};
     snprintf(digits, sizeof digits, "%.*s ", HASH_DIGITS, line);
     if (!examine(path, &now))
-        return kept_inputs != NULL && strstr(kept_inputs->text, digits) != NULL
-                   ? NULL
+        return kept_inputs != nullptr && strstr(kept_inputs->text, digits) != nullptr
+                   ? nullptr
                    : "can no longer be read";
-    if (now.hash == strtoull(digits, NULL, 16)) return NULL;
+    if (now.hash == strtoull(digits, nullptr, 16)) return nullptr;
     return now.is_directory ? "has gained or lost a name" : "has other contents";
 }
 
 uint32_t real_inputs_add_changed(const char *list, const char *before, struct text *out) {
     enum { SHOWN_MAX = 8 };
     uint32_t count = 0;
-    for (const char *end; (end = strchr(list, '\n')) != NULL; list = end + 1) {
+    for (const char *end; (end = strchr(list, '\n')) != nullptr; list = end + 1) {
         char path[PATH_MAX];
         if (end - list <= HASH_DIGITS) continue;
         snprintf(path, sizeof path, "%.*s", (int)(end - list) - HASH_DIGITS - 1,
                  list + HASH_DIGITS + 1);
         const char *change = find_changed_input(list, path);
-        if (change == NULL || ++count > SHOWN_MAX) continue;
+        if (change == nullptr || ++count > SHOWN_MAX) continue;
         text_add(out, "%s", before);
         text_add_printable(out, path);
         text_add(out, " %s", change);

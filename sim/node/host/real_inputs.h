@@ -16,7 +16,7 @@ void real_inputs_cite(struct violation *);
 /* A list of them is a text, in which each line has a hash and a path. It includes the directories, whose hash covers
  * their names. While a list is kept, each run in a child of this process replaces it. */
 void real_inputs_keep_list(bool is_kept);
-/* Returns NULL if the list is empty. The result is valid while the list is kept. */
+/* Returns nullptr if the list is empty. The result is valid while the list is kept. */
 char *real_inputs_list(void);
 /* Adds a line that starts with `before` for each of the first inputs in `list` that are no longer the same. An input
  * has only moved if the kept list has its hash. Returns their number. */

@@ -18,8 +18,8 @@ void timers_cancel(struct timers *t, uint64_t id) {
 }
 
 const struct timer *timers_next(const struct timers *t) {
-    const struct timer *next = NULL;
+    const struct timer *next = nullptr;
     for (const struct timer *item = t->items; item < t->items + t->count; item++)
-        if (next == NULL || item->due_us < next->due_us) next = item;
+        if (next == nullptr || item->due_us < next->due_us) next = item;
     return next;
 }

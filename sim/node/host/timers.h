@@ -2,7 +2,6 @@
 #ifndef TIMERS_H
 #define TIMERS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { TIMERS_MAX = 4096 };
@@ -17,7 +16,7 @@ struct timers {
 /* False: there are too many timers. */
 bool timers_set(struct timers *t, uint64_t id, uint64_t due_us);
 void timers_cancel(struct timers *t, uint64_t id);
-/* The timer that fires next; NULL: none is set. */
+/* The timer that fires next; nullptr: none is set. */
 const struct timer *timers_next(const struct timers *t);
 
 #endif

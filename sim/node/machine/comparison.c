@@ -35,12 +35,12 @@ bool comparison_start(struct replicas *r, uint32_t machine, const char *event) {
         return false;
     }
     struct files_model model = r->files_model;
-    model.has_pages = p->environment != NULL; /* It uses the files of the C library. */
+    model.has_pages = p->environment != nullptr; /* It uses the files of the C library. */
     model.directory_order = files_directory_order(model.directory_order, machine);
-    if (p->directory != NULL) directory_set_model(p->directory, model);
+    if (p->directory != nullptr) directory_set_model(p->directory, model);
     p->libc.random = hash_apply(r->node_seed, machine, r->start_count++);
     const char *error = replica_start(p);
-    if (error == NULL) return true;
+    if (error == nullptr) return true;
     struct excerpt reason = excerpt_of(error, strlen(error));
     REPORT(r, MESSAGE_RECOVERY_FAILED, .node = node, .reason = reason.text, .event = event);
     replica_stop(p);
@@ -85,8 +85,8 @@ size_t comparison_query(struct replicas *r, uint32_t machine, const struct reque
 bool comparison_request(struct replicas *r, uint64_t operation, bool is_query,
                         struct request *out) {
     bool is_own = operation >= comparison_own_query(OWN_QUERIES - 1);
-    const struct name *name = is_own ? NULL : history_find_name(&r->history, operation);
-    if (name != NULL) {
+    const struct name *name = is_own ? nullptr : history_find_name(&r->history, operation);
+    if (name != nullptr) {
         out->size = name->request.size;
         memcpy(out->bytes, history_data(&r->history, name->request), out->size + 1);
         return true;

@@ -21,7 +21,7 @@ struct position {
 };
 
 struct replicas {
-    struct case_counts *counts; /* May be NULL. */
+    struct case_counts *counts; /* May be nullptr. */
     const struct machine_impl *impl, *model;
     struct files_model files_model;
     uint32_t node_seed, start_count;
@@ -41,13 +41,13 @@ struct replicas {
 __attribute__((cold)) void comparison_report(struct replicas *r, enum message_id message,
                                              struct violation_fields fields);
 static inline void comparison_count(struct replicas *r, enum case_id id) {
-    if (r->counts != NULL) r->counts->of[id]++;
+    if (r->counts != nullptr) r->counts->of[id]++;
 }
 #define REPORT(r, message, ...)                                                                    \
     comparison_report(r, message, (struct violation_fields){__VA_ARGS__})
 
 static inline bool comparison_is_over(const struct replicas *r) {
-    return r->violation.is_found || r->history.failure != NULL;
+    return r->violation.is_found || r->history.failure != nullptr;
 }
 
 /* Returns how far the clocks of the reference are ahead of those of the nodes. They start 400 days

@@ -43,7 +43,7 @@ static bool is_frozen(struct machine_host *h) { return ((struct directory *)h)->
 
 static void add(struct machine_host *h, struct operation operation) {
     struct operation *room = arena_add(&((struct directory *)h)->operations, sizeof operation);
-    if (room == NULL) shortage_exit("record the file calls of a state machine");
+    if (room == nullptr) shortage_exit("record the file calls of a state machine");
     *room = operation;
 }
 
@@ -51,7 +51,7 @@ static void add(struct machine_host *h, struct operation operation) {
  * words cannot wait for a finding. */
 static void name_limit(struct directory *d) {
     const char *limit = files_take_limit(d->files);
-    if (limit == NULL || d->has_named_limit) return;
+    if (limit == nullptr || d->has_named_limit) return;
     d->has_named_limit = true;
     fprintf(stderr, "raftsim: a file call of the state machine fails at the limit of %s\n", limit);
 }
@@ -129,7 +129,7 @@ static int file_lock(struct machine_host *h, int file) { return files_lock(files
 
 static int convert_stat(int result, const struct host_stat *s, struct machine_stat *out) {
     if (result < 0) return result;
-    if (out == NULL) return -EFAULT;
+    if (out == nullptr) return -EFAULT;
     *out = (struct machine_stat){s->id, s->size, s->links, s->is_directory};
     return 0;
 }
@@ -176,7 +176,7 @@ const struct directory_calls directory_calls = {begin_stores, end_stores, file_m
 
 struct directory *directory_new(uint32_t node, uint32_t supports) {
     struct directory *d = calloc(1, sizeof *d);
-    if (d == NULL) return NULL;
+    if (d == nullptr) return nullptr;
     d->host = (struct machine_host){.node = node,
                                     .open = file_open,
                                     .close = file_close,
@@ -201,7 +201,7 @@ struct directory *directory_new(uint32_t node, uint32_t supports) {
 }
 
 void directory_free(struct directory *d) {
-    if (d == NULL) return;
+    if (d == nullptr) return;
     files_free(d->files);
     free(d->operations.bytes);
     free(d);
@@ -283,7 +283,7 @@ static uint32_t choose_kept(struct directory *d, uint64_t issued, struct directo
                      [CHOICE_TEAR_GARBAGE] = CHOICE_UNIFORM,
                      [CHOICE_SHORT_WRITE] = choice_percent(crash.is_short ? 50 : 0),
                      [CHOICE_TEAR_AGAIN] = choice_percent(75)}};
-    choices_random(&choices, crash.seed, &probabilities, NULL);
+    choices_random(&choices, crash.seed, &probabilities, nullptr);
     return files_choose_crash(d->files, issued, &choices, 0);
 }
 

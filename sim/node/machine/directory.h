@@ -33,7 +33,7 @@ struct directory_crashes {
 
 struct directory;
 
-/* `supports` is that of the machine. NULL: there is no memory. */
+/* `supports` is that of the machine. nullptr: there is no memory. */
 struct directory *directory_new(uint32_t node, uint32_t supports);
 void directory_free(struct directory *d);
 void directory_set_model(struct directory *d, struct files_model model);

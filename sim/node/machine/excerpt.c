@@ -1,7 +1,6 @@
 /* excerpt.c - chooses the part to show. All widths count printed bytes. */
 #include "excerpt.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 enum {

@@ -6,11 +6,11 @@
 enum { BYTES_MAX = 1 << 28 }; /* Of one run. */
 
 bool buffer_reserve(struct buffer *b, size_t size) {
-    if (size <= b->capacity && b->data != NULL) return true;
+    if (size <= b->capacity && b->data != nullptr) return true;
     size_t capacity = b->capacity == 0 ? 4096 : b->capacity;
     while (capacity < size) capacity *= 2;
     unsigned char *data = realloc(b->data, capacity);
-    if (data == NULL) return false;
+    if (data == nullptr) return false;
     b->data = data;
     b->capacity = capacity;
     return true;
@@ -25,7 +25,7 @@ void history_free(struct history *h) {
 
 void history_clear(struct history *h) {
     h->bytes.size = h->record_count = h->name_count = h->timestamp_count = 0;
-    h->failure = NULL;
+    h->failure = nullptr;
 }
 
 static bool fail(struct history *h, const char *reason) {
@@ -80,7 +80,7 @@ uint32_t history_find(const struct history *h, uint64_t state) {
 struct name *history_find_name(const struct history *h, uint64_t operation) {
     for (uint32_t i = 0; i < h->name_count; i++)
         if (h->names[i].operation == operation) return &h->names[i];
-    return NULL;
+    return nullptr;
 }
 
 const struct timestamp *history_find_timestamp(const struct history *h,
@@ -90,7 +90,7 @@ const struct timestamp *history_find_timestamp(const struct history *h,
         if (t->index != entry->index || t->operation != entry->operation) continue;
         if (entry->term == 0 || t->term == entry->term) return t;
     }
-    return NULL;
+    return nullptr;
 }
 
 bool history_recall(const void *history, uint32_t age, struct machine_exchange *out) {

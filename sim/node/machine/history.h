@@ -48,7 +48,7 @@ struct history {
     struct name *names;
     struct timestamp *timestamps;
     uint32_t record_count, name_count, timestamp_count;
-    const char *failure; /* Why something could not be stored, as a literal; or NULL. */
+    const char *failure; /* Why something could not be stored, as a literal; or nullptr. */
 };
 
 void history_free(struct history *h);
@@ -62,9 +62,9 @@ bool history_stamp(struct history *h, const struct timestamp *timestamp);
 
 /* Returns the last record of that state, or record_count if there is none. */
 uint32_t history_find(const struct history *h, uint64_t state);
-/* Returns the first name of the operation, or NULL. */
+/* Returns the first name of the operation, or nullptr. */
 struct name *history_find_name(const struct history *h, uint64_t operation);
-/* Returns the last timestamp of that entry, or NULL. An entry of term 0 matches any term. */
+/* Returns the last timestamp of that entry, or nullptr. An entry of term 0 matches any term. */
 const struct timestamp *history_find_timestamp(const struct history *h,
                                                const struct replica_entry *entry);
 /* The function `recall` of struct request_random. */

@@ -22,24 +22,24 @@ static struct library {
 } libraries[LIBRARIES_MAX];
 static size_t library_count;
 
-/* Returns the first required member that is NULL, or NULL if there is none. */
+/* Returns the first required member that is nullptr, or nullptr if there is none. */
 static const char *missing_member(const struct machine_impl *m, bool is_model) {
     const struct {
         const char *name;
         bool is_set;
     } members[] = {
-        {"start", m->start != NULL || m->open != NULL},
-        {"apply", m->apply != NULL},
-        {"query", m->query != NULL || m->query_bytes != NULL},
-        {"save", m->save != NULL || is_model},
-        {"load", m->load != NULL || is_model},
-        {"draw", m->draw != NULL || m->draw_bytes != NULL || is_model},
-        {"applied", m->applied != NULL || m->open == NULL},
-        {"open", m->open != NULL || (m->applied == NULL && !(m->supports & MACHINE_IS_DURABLE))},
+        {"start", m->start != nullptr || m->open != nullptr},
+        {"apply", m->apply != nullptr},
+        {"query", m->query != nullptr || m->query_bytes != nullptr},
+        {"save", m->save != nullptr || is_model},
+        {"load", m->load != nullptr || is_model},
+        {"draw", m->draw != nullptr || m->draw_bytes != nullptr || is_model},
+        {"applied", m->applied != nullptr || m->open == nullptr},
+        {"open", m->open != nullptr || (m->applied == nullptr && !(m->supports & MACHINE_IS_DURABLE))},
     };
     for (size_t i = 0; i < sizeof members / sizeof members[0]; i++)
         if (!members[i].is_set) return members[i].name;
-    return NULL;
+    return nullptr;
 }
 
 static bool check_impl(const struct machine_impl *m, bool is_model, struct shared_error *error) {
@@ -53,7 +53,7 @@ static bool check_impl(const struct machine_impl *m, bool is_model, struct share
                            "machine_support",
                            m->supports);
     const char *missing = missing_member(m, is_model);
-    return missing == NULL ||
+    return missing == nullptr ||
            shared_fail(error,
                        "raftsim_machine.%s is NULL; only functions that machine.h calls optional "
                        "may be",
@@ -76,16 +76,16 @@ static const struct machine_impl *open_library(const char *path, struct shared_e
         if (strcmp(libraries[i].path, path) == 0) return &libraries[i].impl;
     if (library_count == LIBRARIES_MAX) {
         shared_fail(error, "%d libraries are loaded already", LIBRARIES_MAX);
-        return NULL;
+        return nullptr;
     }
-    if (!shared_open(path, "raftsim_machine", NULL, &object, error)) return NULL;
+    if (!shared_open(path, "raftsim_machine", nullptr, &object, error)) return nullptr;
     uint32_t version = *(const uint32_t *)object.symbol;
     if (version != MACHINE_VERSION) {
         shared_fail(error,
                     "it was built for version %" PRIu32 " of raftsim/machine.h; this raftsim "
                     "has version %d",
                     version, MACHINE_VERSION);
-        return NULL;
+        return nullptr;
     }
     struct library *l = &libraries[library_count++];
     snprintf(l->path, sizeof l->path, "%s", path);
@@ -98,13 +98,13 @@ static const struct machine_impl *open_name(const char *name, bool is_model,
                                             struct shared_error *error) {
     if (shared_is_meant(name)) {
         const struct machine_impl *impl = open_library(name, error);
-        return impl != NULL && check_impl(impl, is_model, error) ? impl : NULL;
+        return impl != nullptr && check_impl(impl, is_model, error) ? impl : nullptr;
     }
     for (size_t i = 0; i < MACHINE_COUNT; i++)
         if (strcmp(machine_table[i].name, name) == 0) return machine_table[i].impl;
     shared_fail(error, "expected kv, bank, objects, or a shared library%s",
                 shared_name_advice(name));
-    return NULL;
+    return nullptr;
 }
 
 const struct machine_impl *machine_open(const char *name, struct shared_error *error) {
@@ -118,17 +118,17 @@ const struct machine_impl *machine_open_model(const char *name, struct shared_er
 const struct shared_object *machine_library(const struct machine_impl *impl) {
     for (size_t i = 0; i < library_count; i++)
         if (&libraries[i].impl == impl) return &libraries[i].object;
-    return NULL;
+    return nullptr;
 }
 
 uint64_t machine_hash(const struct machine_impl *impl) {
-    return machine_library(impl) != NULL ? machine_library(impl)->hash : 0;
+    return machine_library(impl) != nullptr ? machine_library(impl)->hash : 0;
 }
 
 bool machine_is_threaded(const struct machine_impl *impl) {
-    return machine_library(impl) != NULL && machine_library(impl)->is_threaded;
+    return machine_library(impl) != nullptr && machine_library(impl)->is_threaded;
 }
 
 bool machine_is_forkable_library(const struct machine_impl *impl) {
-    return machine_library(impl) != NULL && machine_library(impl)->copy_count == 0;
+    return machine_library(impl) != nullptr && machine_library(impl)->copy_count == 0;
 }

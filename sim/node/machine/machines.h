@@ -14,7 +14,7 @@ enum { MACHINE_COUNT = 3 }; /* The first one is the default. */
 extern const struct machine_info machine_table[MACHINE_COUNT];
 
 /* "kv" or another name of the table, or the path of a shared library that exports
- * `raftsim_machine`. NULL: `error` has the reason. */
+ * `raftsim_machine`. nullptr: `error` has the reason. */
 const struct machine_impl *machine_open(const char *name, struct shared_error *error);
 /* Likewise for --model, which needs fewer functions. */
 const struct machine_impl *machine_open_model(const char *name, struct shared_error *error);
@@ -26,7 +26,7 @@ bool machine_is_forkable_library(const struct machine_impl *impl);
 bool machine_is_threaded(const struct machine_impl *impl);
 /* A hash of the library's bytes; 0: the machine is one of this program. */
 uint64_t machine_hash(const struct machine_impl *impl);
-/* Returns NULL for a built-in machine. */
+/* Returns nullptr for a built-in machine. */
 const struct shared_object *machine_library(const struct machine_impl *impl);
 
 #endif

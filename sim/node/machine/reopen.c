@@ -17,8 +17,8 @@ static uint32_t record_at(const struct history *h, uint64_t index) {
 
 const char *reopen_last_crash(const struct replicas *r, uint32_t node) {
     const struct directory *d = r->machines[node].directory;
-    const struct directory_crashes *crashes = d != NULL ? directory_crashes(d) : NULL;
-    return crashes != NULL && crashes->count > 0 ? crashes->texts[crashes->count - 1] : NULL;
+    const struct directory_crashes *crashes = d != nullptr ? directory_crashes(d) : nullptr;
+    return crashes != nullptr && crashes->count > 0 ? crashes->texts[crashes->count - 1] : nullptr;
 }
 
 /* A state that was only recovered need not be durable, because a kill leaves unsynced writes visible.
@@ -26,7 +26,7 @@ const char *reopen_last_crash(const struct replicas *r, uint32_t node) {
 static void check_recovery(struct replicas *r, uint32_t node) {
     struct position *p = &r->positions[node];
     const char *crash = reopen_last_crash(r, node);
-    const char *event = crash != NULL ? crash : "a start without files";
+    const char *event = crash != nullptr ? crash : "a start without files";
     comparison_count(r, CASE_MACHINE_RECOVERY);
     if (!comparison_start(r, node, event)) return;
     uint64_t index = replica_applied(comparison_machine(r, node));
@@ -40,7 +40,7 @@ static void check_recovery(struct replicas *r, uint32_t node) {
     else if ((r->impl->supports & MACHINE_IS_DURABLE) && p->record < p->finished)
         REPORT(r, MESSAGE_RECOVERY_BEHIND, .node = node, .index = index,
                .previous = r->history.records[p->finished].entry.index, .event = event);
-    r->machines[node].libc.called = NULL;
+    r->machines[node].libc.called = nullptr;
 }
 
 void reopen_check(struct replicas *r, uint32_t node) {

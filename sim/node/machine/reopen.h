@@ -14,7 +14,7 @@ static inline void reopen_begin_change(struct position *p, uint32_t record) {
 
 /* Applies the crash to the files of a machine that has just been stopped. */
 void reopen_crash(struct replicas *r, uint32_t node, struct directory_crash crash);
-/* Describes the last crash of the files of the node's machine, as in "a kill"; NULL: there was none. */
+/* Describes the last crash of the files of the node's machine, as in "a kill"; nullptr: there was none. */
 const char *reopen_last_crash(const struct replicas *r, uint32_t node);
 /* Opens the machine, sets its record and checks its state. */
 void reopen_check(struct replicas *r, uint32_t node);

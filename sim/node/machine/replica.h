@@ -20,11 +20,11 @@ struct replica_entry {
 
 struct replica {
     const struct machine_impl *impl;
-    void *memory;                /* NULL: it has never been prepared. */
-    struct directory *directory; /* NULL: the machine has no files. */
+    void *memory;                /* nullptr: it has never been prepared. */
+    struct directory *directory; /* nullptr: the machine has no files. */
     struct simulated_libc libc;
     bool is_running; /* It was started, and not yet stopped. */
-    /* The start of `memory` if the machine is threaded, and otherwise NULL. */
+    /* The start of `memory` if the machine is threaded, and otherwise nullptr. */
     struct machine_environment *environment;
     /* Its owner sets these. A threaded machine fails without ending raftsim's process. */
     uint32_t node;
@@ -43,7 +43,7 @@ void replica_stop(struct replica *p);
 /* Also removes its files. */
 void replica_clear(struct replica *p);
 
-/* These return the result of the machine's function, or 0 if that is NULL. */
+/* These return the result of the machine's function, or 0 if that is nullptr. */
 size_t replica_apply(struct replica *p, const struct machine_command *command,
                      char reply[MACHINE_REPLY_MAX]);
 size_t replica_query(struct replica *p, const struct request *request,

@@ -14,7 +14,7 @@
 
 struct replicas *replicas_new(const struct machine_impl *impl, const struct machine_impl *model) {
     struct replicas *r = calloc(1, sizeof *r);
-    if (r == NULL) return NULL;
+    if (r == nullptr) return nullptr;
     r->impl = impl;
     r->model = model;
     r->node_end = REPLICAS_MAX;
@@ -22,7 +22,7 @@ struct replicas *replicas_new(const struct machine_impl *impl, const struct mach
 }
 
 void replicas_free(struct replicas *r) {
-    if (r == NULL) return;
+    if (r == nullptr) return;
     for (uint32_t i = 0; i < MACHINES; i++) replica_free(&r->machines[i]);
     for (uint32_t i = 0; i < REPLICAS_MAX; i++) free(r->positions[i].staged.data);
     history_free(&r->history);
@@ -59,11 +59,11 @@ void replicas_reset(struct replicas *r, uint32_t node_seed) {
     r->node_end = 1;
     replicas_set_clocks(r, 0, WALL_CLOCK_EPOCH_US);
     if (comparison_start_empty(r, REFERENCE)) add_record(r, &(struct record){0});
-    if (r->model != NULL) comparison_start_empty(r, MODEL);
+    if (r->model != nullptr) comparison_start_empty(r, MODEL);
 }
 
 const struct violation *replicas_violation(const struct replicas *r) {
-    return r->violation.is_found ? &r->violation : NULL;
+    return r->violation.is_found ? &r->violation : nullptr;
 }
 
 const char *replicas_undecided(const struct replicas *r) { return r->history.failure; }
@@ -88,12 +88,12 @@ bool replicas_text(struct replicas *r, uint64_t operation, bool is_query,
 bool replicas_reply(struct replicas *r, uint64_t operation, char text[REPLICA_REPLY_SIZE]) {
     const struct history *h = &r->history;
     const struct name *name = history_find_name(h, operation);
-    const struct span *reply = name != NULL && name->has_reply ? &name->reply : NULL;
-    for (uint32_t i = h->record_count; i-- > 1 && reply == NULL;)
+    const struct span *reply = name != nullptr && name->has_reply ? &name->reply : nullptr;
+    for (uint32_t i = h->record_count; i-- > 1 && reply == nullptr;)
         if (h->records[i].entry.operation == operation) reply = &h->records[i].reply;
     struct text t = text_begin(text, REPLICA_REPLY_SIZE);
-    if (reply != NULL) excerpt_add_whole(&t, history_data(h, *reply), reply->size);
-    return reply != NULL;
+    if (reply != nullptr) excerpt_add_whole(&t, history_data(h, *reply), reply->size);
+    return reply != nullptr;
 }
 
 /* ---- starts and snapshots ---- */
@@ -106,7 +106,7 @@ void replicas_set_clocks(struct replicas *r, uint64_t monotonic_us, uint64_t wal
 void replicas_crash(struct replicas *r, uint32_t node, struct directory_crash crash) {
     if (!r->machines[node].is_running) return;
     replica_stop(comparison_machine(r, node));
-    if (r->impl->open != NULL) reopen_crash(r, node, crash);
+    if (r->impl->open != nullptr) reopen_crash(r, node, crash);
 }
 
 void replicas_wipe(struct replicas *r, uint32_t node) {
@@ -125,7 +125,7 @@ static void load(struct replicas *r, uint32_t node, uint32_t record, const void 
     struct position *p = &r->positions[node];
     uint64_t index = r->history.records[record].entry.index;
     p->applied = record;
-    if (r->impl->open != NULL && p->record >= record) return;
+    if (r->impl->open != nullptr && p->record >= record) return;
     comparison_count(r, CASE_MACHINE_LOAD);
     reopen_begin_change(p, record);
     if (!replica_load(comparison_machine(r, node), bytes, size)) {
@@ -150,9 +150,9 @@ void replicas_start(struct replicas *r, uint32_t node, uint64_t state, bool has_
     p->staged.size = 0;
     p->is_lost = record == r->history.record_count;
     p->record = p->applied = record;
-    if (r->impl->open == NULL) comparison_start_empty(r, node);
+    if (r->impl->open == nullptr) comparison_start_empty(r, node);
     else reopen_check(r, node);
-    if (r->impl->open != NULL && p->record > 0) ask_all(r, node);
+    if (r->impl->open != nullptr && p->record > 0) ask_all(r, node);
     if (p->is_lost || comparison_is_over(r) || !has_snapshot) return;
     struct span bytes = r->history.records[record].bytes;
     load(r, node, record, history_data(&r->history, bytes), bytes.size, "a restart");
@@ -163,7 +163,7 @@ void replicas_stage(struct replicas *r, uint32_t node, uint64_t state, uint64_t 
     struct history *h = &r->history;
     struct buffer *staged = &r->positions[node].staged;
     uint32_t record = history_find(h, state);
-    if (record == h->record_count || h->failure != NULL) return;
+    if (record == h->record_count || h->failure != nullptr) return;
     struct span bytes = h->records[record].bytes;
     size_t from = bytes.size * offset / size, to = bytes.size * (offset + length) / size;
     if (!buffer_reserve(staged, bytes.size)) {
@@ -195,7 +195,7 @@ static bool advance_reference(struct replicas *r, uint64_t state,
                               const struct replica_entry *entry) {
     const struct timestamp *stamp = history_find_timestamp(&r->history, entry);
     struct record record = {
-        .state = state, .time_us = stamp != NULL ? stamp->time_us : r->wall_us, .entry = *entry};
+        .state = state, .time_us = stamp != nullptr ? stamp->time_us : r->wall_us, .entry = *entry};
     struct request command;
     if (!comparison_request(r, entry->operation, false, &command) ||
         !history_keep(&r->history, command.bytes, command.size, &record.command))
@@ -215,11 +215,11 @@ static void execute(struct replicas *r, uint32_t node, const struct record *reco
     bool has_state = comparison_has_state(r, node);
     comparison_count(r, entry->is_again ? CASE_MACHINE_RETRY : CASE_MACHINE_COMMAND);
     if (has_reply && has_state) {
-        *called = NULL;
+        *called = nullptr;
         return;
     }
     struct excerpt command = excerpt_of(history_data(h, record->command), record->command.size);
-    if (!has_state && (has_reply || *called != NULL)) {
+    if (!has_state && (has_reply || *called != nullptr)) {
         comparison_report_state(
             r, node, entry->is_again ? MESSAGE_RETRY_WRITES : MESSAGE_STATE_DIVERGED,
             (struct violation_fields){.request = command.text, .index = entry->index});
@@ -273,10 +273,10 @@ void replicas_apply(struct replicas *r, uint32_t node, const struct replica_entr
     if (p->is_lost || p->applied <= p->record) return;
     reopen_begin_change(p, p->applied);
     execute(r, node, &h->records[p->record], entry);
-    if (r->impl->invariant != NULL) check_invariant(r, node, entry);
+    if (r->impl->invariant != nullptr) check_invariant(r, node, entry);
     if (entry->index % ASK_EVERY == 0)
         replicas_query(r, node, comparison_own_query(entry->index / ASK_EVERY));
-    if (is_new && r->model != NULL && !comparison_is_over(r)) model_advance(r);
+    if (is_new && r->model != nullptr && !comparison_is_over(r)) model_advance(r);
 }
 
 /* ---- queries ---- */
@@ -305,12 +305,12 @@ void replicas_query(struct replicas *r, uint32_t node, uint64_t operation) {
         return;
     }
     bool is_own = operation >= comparison_own_query(OWN_QUERIES - 1);
-    struct name *name = is_own ? NULL : history_find_name(&r->history, operation);
-    if (name != NULL) name->has_reply = history_keep(&r->history, r->reply, size, &name->reply);
+    struct name *name = is_own ? nullptr : history_find_name(&r->history, operation);
+    if (name != nullptr) name->has_reply = history_keep(&r->history, r->reply, size, &name->reply);
     if (!comparison_has_state(r, node))
         comparison_report_state(r, node, MESSAGE_QUERY_WRITES, (struct violation_fields){0});
-    r->machines[node].libc.called = NULL;
-    if (r->model != NULL && !is_own) model_query(r, &request);
+    r->machines[node].libc.called = nullptr;
+    if (r->model != nullptr && !is_own) model_query(r, &request);
 }
 
 /* ---- the states, for a report ---- */
@@ -325,14 +325,14 @@ static void describe_replica(struct replicas *r, uint32_t node, uint32_t record,
     out->differs = !history_equals(h, h->records[record].bytes, r->saved, size);
     out->is_latest = record + 1 == h->record_count;
     out->index = h->records[record].entry.index;
-    if (r->impl->describe == NULL) excerpt_add_whole(&text, r->saved, size);
+    if (r->impl->describe == nullptr) excerpt_add_whole(&text, r->saved, size);
     else excerpt_add_whole(&text, words, replica_describe(comparison_machine(r, node), words));
 }
 
 void replicas_describe(struct replicas *r, struct replica_states *out) {
     if (!r->violation.is_found || r->history.record_count == 0) return;
     const struct directory *files = r->machines[r->failed_node].directory;
-    if (files != NULL) out->crashes = *directory_crashes(files);
+    if (files != nullptr) out->crashes = *directory_crashes(files);
     for (uint32_t node = 0; node < r->node_end; node++) {
         const struct position *p = &r->positions[node];
         if (!r->machines[node].is_running || p->is_lost) continue;

@@ -17,7 +17,7 @@
 
 struct replicas;
 
-/* `model` may be NULL. Returns NULL if there is no memory. */
+/* `model` may be nullptr. Returns nullptr if there is no memory. */
 struct replicas *replicas_new(const struct machine_impl *impl, const struct machine_impl *model);
 void replicas_free(struct replicas *r);
 
@@ -78,9 +78,9 @@ struct replica_states {
 /* Leaves `out` unchanged if there is no violation. */
 void replicas_describe(struct replicas *r, struct replica_states *out);
 
-/* Returns the first violation of the run, whose step is 0, or NULL. */
+/* Returns the first violation of the run, whose step is 0, or nullptr. */
 const struct violation *replicas_violation(const struct replicas *r);
-/* NULL, or why nothing can be checked any more: a literal. */
+/* nullptr, or why nothing can be checked any more: a literal. */
 const char *replicas_undecided(const struct replicas *r);
 
 #endif

@@ -23,7 +23,7 @@ static bool earlier(struct machine_dice *random_source, uint32_t age,
                     struct machine_exchange *out) {
     struct request_random *d = (struct request_random *)random_source;
     d->has_recalled = true;
-    return d->recall != NULL && d->recall(d->context, age, out);
+    return d->recall != nullptr && d->recall(d->context, age, out);
 }
 
 struct request_random request_random(uint32_t seed, uint64_t operation, bool is_query) {
@@ -35,7 +35,7 @@ struct request_random request_random(uint32_t seed, uint64_t operation, bool is_
 size_t request_draw(const struct machine_impl *impl, struct machine_dice *random_source,
                     bool is_query, struct request *out) {
     size_t size;
-    if (impl->draw_bytes != NULL) {
+    if (impl->draw_bytes != nullptr) {
         size = impl->draw_bytes(random_source, is_query, out->bytes, REQUEST_SIZE_MAX);
     } else {
         out->bytes[0] = 0;
@@ -79,7 +79,7 @@ static char take_byte(const char **at, const char *end) {
     const char *first = *at;
     if (!is_escape(first, end)) return *(*at)++;
     *at += ESCAPE_SIZE;
-    return (char)strtol((char[]){first[2], first[3], 0}, NULL, 16);
+    return (char)strtol((char[]){first[2], first[3], 0}, nullptr, 16);
 }
 
 bool request_parse(const char *text, struct request *out) {

@@ -36,7 +36,7 @@ bool shared_fail(struct shared_error *error, const char *format, ...) {
 bool shared_is_meant(const char *name) {
     static const char end[] = ".so";
     size_t length = strlen(name);
-    return strchr(name, '/') != NULL || path_has_suffix(name, SERVER_SUFFIX) ||
+    return strchr(name, '/') != nullptr || path_has_suffix(name, SERVER_SUFFIX) ||
            (length >= strlen(end) && strcmp(name + length - strlen(end), end) == 0);
 }
 
@@ -53,7 +53,7 @@ static bool hash_file(const char *path, uint64_t *out, struct shared_error *erro
     if (fd < 0) return shared_fail(error, "%s", strerror(errno));
     bool is_file = fstat(fd, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0;
     void *bytes =
-        is_file ? mmap(NULL, (size_t)status.st_size, PROT_READ, MAP_PRIVATE, fd, 0) : NULL;
+        is_file ? mmap(nullptr, (size_t)status.st_size, PROT_READ, MAP_PRIVATE, fd, 0) : nullptr;
     if (!is_file) shared_fail(error, "it is not a shared library");
     else if (bytes == MAP_FAILED && errno == ENOMEM) shortage_exit("read the library");
     else if (bytes == MAP_FAILED) shared_fail(error, "%s", strerror(errno));
@@ -72,12 +72,12 @@ static void *load_object(const char *path, const char *tried) {
 
 /* Without a '/', dlopen() would look in the folders of the system. */
 static void path_for_loader(const char *path, char *full, size_t size) {
-    snprintf(full, size, "%s%s", strchr(path, '/') != NULL ? "" : "./", path);
+    snprintf(full, size, "%s%s", strchr(path, '/') != nullptr ? "" : "./", path);
     /* dlopen() would expand these names. The descriptor stays open because its number identifies
      * the library for later calls. */
     static const char *const tokens[] = {"$ORIGIN", "$LIB", "$PLATFORM", "${"};
     for (size_t i = 0; i < sizeof tokens / sizeof tokens[0]; i++) {
-        if (strstr(full, tokens[i]) == NULL) continue;
+        if (strstr(full, tokens[i]) == nullptr) continue;
         snprintf(full, size, "/proc/self/fd/%d", open(path, O_RDONLY | O_CLOEXEC));
     }
 }
@@ -90,15 +90,15 @@ bool shared_runtime_handles_faults(void) { return runtime_handles_faults; }
 
 static uintptr_t fault_handler(void) {
     struct sigaction action = {0};
-    sigaction(SIGSEGV, NULL, &action);
+    sigaction(SIGSEGV, nullptr, &action);
     return (uintptr_t)action.sa_handler;
 }
 
 static uint32_t count_threads(void) {
     uint32_t count = 0;
     DIR *threads = opendir("/proc/self/task");
-    while (threads != NULL && readdir(threads) != NULL) count++;
-    if (threads != NULL) closedir(threads);
+    while (threads != nullptr && readdir(threads) != nullptr) count++;
+    if (threads != nullptr) closedir(threads);
     return count;
 }
 
@@ -119,7 +119,7 @@ static struct original {
 } const *originals;
 
 static void note_original(const char *path, uint64_t hash) {
-    struct original *original = shortage_realloc(NULL, sizeof *original, "load the library");
+    struct original *original = shortage_realloc(nullptr, sizeof *original, "load the library");
     *original = (struct original){.next = originals, .hash = hash};
     snprintf(original->path, sizeof original->path, "%s", path);
     originals = original;
@@ -155,7 +155,7 @@ static int map_original_code(struct dl_phdr_info *library, size_t info_size, voi
         /* NOLINTNEXTLINE(performance-no-int-to-ptr): The loader gives addresses as integers. */
         void *code = (void *)(library->dlpi_addr + segment->p_vaddr - padding);
         int access = PROT_READ | PROT_EXEC;
-        void *trial = mmap(NULL, size, access, MAP_PRIVATE, renewal->original, offset);
+        void *trial = mmap(nullptr, size, access, MAP_PRIVATE, renewal->original, offset);
         if (trial == MAP_FAILED) continue;
         bool is_equal = memcmp(trial, code, size) == 0;
         munmap(trial, size);
@@ -181,8 +181,8 @@ bool shared_renew(struct shared_object *object) {
     int copy = object->copies[--object->copy_count];
     snprintf(path, sizeof path, "/proc/self/fd/%d", copy);
     void *handle = load_object(path, path);
-    object->symbol = handle == NULL ? NULL : dlsym(handle, object->name);
-    if (object->symbol == NULL) {
+    object->symbol = handle == nullptr ? nullptr : dlsym(handle, object->name);
+    if (object->symbol == nullptr) {
         fprintf(stderr, "raftsim: cannot reload the library: %s\n", dlerror());
         abort();
     }
@@ -197,7 +197,7 @@ static bool has_search_path(const char *path) {
     if (!elf_map(path, &image)) return false;
     const ElfW(Shdr) *section = elf_section_named(&image, ".dynamic");
     bool has_one = false;
-    for (size_t at = 0; section != NULL && at + sizeof(ElfW(Dyn)) <= section->sh_size;
+    for (size_t at = 0; section != nullptr && at + sizeof(ElfW(Dyn)) <= section->sh_size;
          at += sizeof(ElfW(Dyn))) {
         ElfW(Dyn) entry;
         memcpy(&entry, image.bytes + section->sh_offset + at, sizeof entry);
@@ -229,7 +229,7 @@ static void load_confined(void *context) {
     struct loading *l = context;
     const uint32_t threads = count_threads();
     l->handle = load_object(l->path, l->original);
-    if (l->handle == NULL) shared_fail(l->error, "%s", dlerror());
+    if (l->handle == nullptr) shared_fail(l->error, "%s", dlerror());
     l->has_runtime = count_threads() != threads;
 }
 
@@ -241,7 +241,7 @@ static bool open_threaded(const char *full, struct shared_object *out, struct sh
     loaded_files_detach(earlier, false);
     confine_prepare();
     confine_children();
-    return out->symbol != NULL;
+    return out->symbol != nullptr;
 }
 
 bool shared_open(const char *path, const char *symbol, const char *alternative,
@@ -255,7 +255,7 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
     char full[SHARED_PATH_SIZE + 2];
     path_for_loader(path, full, sizeof full);
     out->is_threaded = threaded_library_is(path);
-    out->name = alternative != NULL ? alternative : symbol;
+    out->name = alternative != nullptr ? alternative : symbol;
     if (out->is_threaded) return open_threaded(full, out, error);
     char copy[48];
     confine_prepare();
@@ -266,15 +266,15 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
     char *earlier = loaded_files_list();
     confine_load(load_confined, &l);
     loaded_files_detach(earlier, l.has_runtime);
-    if (l.handle == NULL) return false;
-    if (dlsym(l.handle, symbol) != NULL) out->name = symbol;
+    if (l.handle == nullptr) return false;
+    if (dlsym(l.handle, symbol) != nullptr) out->name = symbol;
     out->symbol = dlsym(l.handle, out->name);
-    if (out->symbol == NULL && alternative != NULL)
+    if (out->symbol == nullptr && alternative != nullptr)
         return shared_fail(error, "it exports no symbol '%s' or '%s'", symbol, alternative);
-    if (out->symbol == NULL) return shared_fail(error, "it exports no symbol '%s'", symbol);
-    ElfW(Sym) *entry = NULL;
+    if (out->symbol == nullptr) return shared_fail(error, "it exports no symbol '%s'", symbol);
+    ElfW(Sym) *entry = nullptr;
     dladdr1(out->symbol, &(Dl_info){0}, (void **)&entry, RTLD_DL_SYMENT);
-    if (entry != NULL) out->symbol_size = entry->st_size;
+    if (entry != nullptr) out->symbol_size = entry->st_size;
     gcov_register(l.handle, l.has_runtime);
     if (!l.has_runtime) return true;
     out->is_go = fault_handler() != handler;

@@ -3,7 +3,6 @@
 #ifndef SHARED_OBJECT_H
 #define SHARED_OBJECT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -21,7 +20,7 @@ struct shared_object {
     size_t symbol_size;     /* In bytes; 0: it is not known. */
     bool is_threaded;       /* It uses raftsim/threaded.h, and `symbol` is the runtime's wrapper. */
     bool is_go;             /* It has a runtime that handles SIGSEGV. */
-    usage_measure *measure; /* NULL unless it is threaded. */
+    usage_measure *measure; /* nullptr unless it is threaded. */
     /* A library with a runtime of its own, as one in Go has it, starts threads when it is loaded. A
      * process that is forked has none of them, and the runtime would wait for them for ever: the
      * process loads the library again. As the same file would not be loaded twice, these files in
@@ -44,7 +43,7 @@ bool shared_exists(const char *name);
 const char *shared_name_advice(const char *name);
 /* Loads the library, confined (confine.h). This build stays until the process ends: also one that lacks the symbol, since its
  * code may have left something behind. If it lacks `symbol`, it may export `alternative`, unless that
- * is NULL; a threaded library must export that one. Both are borrowed for ever. */
+ * is nullptr; a threaded library must export that one. Both are borrowed for ever. */
 bool shared_open(const char *path, const char *symbol, const char *alternative,
                  struct shared_object *out, struct shared_error *error);
 /* For a process that was forked: true if the library was loaded again, and `symbol` is another one. */

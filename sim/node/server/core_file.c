@@ -14,7 +14,7 @@ enum { PAGE = 4096, SEGMENTS_MAX = 1 << 15 };
 static Elf64_Half list_segments(FILE *maps, Elf64_Phdr *segments) {
     Elf64_Half count = 1;
     for (char line[2 * PAGE], *at;
-         count < SEGMENTS_MAX && fgets(line, sizeof line, maps) != NULL;) {
+         count < SEGMENTS_MAX && fgets(line, sizeof line, maps) != nullptr;) {
         const uint64_t start = strtoull(line, &at, 16), size = strtoull(at + 1, &at, 16) - start;
         if (at[1] != 'r') continue;
         const uint64_t end = segments[count - 1].p_offset + segments[count - 1].p_filesz;
@@ -86,10 +86,10 @@ static bool write_core(const struct server_link *link, FILE *maps, struct memory
 bool core_file_write(struct server_process *p, int out) {
     char path[40];
     errno = ESRCH;
-    if (server_process_query(p, LINK_QUERY_NOTES) == NULL) return false;
+    if (server_process_query(p, LINK_QUERY_NOTES) == nullptr) return false;
     snprintf(path, sizeof path, "/proc/%d/maps", (int)p->id);
     FILE *maps = fopen(path, "re");
-    if (maps == NULL) return false;
+    if (maps == nullptr) return false;
     snprintf(path, sizeof path, "/proc/%d/mem", (int)p->id);
     struct memory memory = {.bytes = open(path, O_RDONLY | O_CLOEXEC)};
     snprintf(path, sizeof path, "/proc/%d/pagemap", (int)p->id);

@@ -56,18 +56,18 @@ void server_client_request(struct server_client *c, const struct host_kv_request
 /* The value is "NODE" or "NODE TERM". */
 static bool take_leader(struct server_client *c, const char *value) {
     uint64_t leader = 0;
-    const char *rest = value != NULL ? parse_number(value, c->config->node_count, &leader) : "";
+    const char *rest = value != nullptr ? parse_number(value, c->config->node_count, &leader) : "";
     c->term = 0;
-    if (rest != NULL && *rest == ' ') rest = parse_number(rest + 1, UINT64_MAX, &c->term);
-    c->leader = rest != NULL ? (uint32_t)leader : 0;
-    return rest != NULL && *rest == 0;
+    if (rest != nullptr && *rest == ' ') rest = parse_number(rest + 1, UINT64_MAX, &c->term);
+    c->leader = rest != nullptr ? (uint32_t)leader : 0;
+    return rest != nullptr && *rest == 0;
 }
 
 /* The value is "INDEX HASH". */
 static void take_checksum(struct host_kv_result *result) {
     const char *rest =
-        result->value != NULL ? parse_number(result->value, UINT64_MAX, &result->revision) : NULL;
-    if (rest != NULL && rest[0] == ' ' && rest[1] != 0) result->value = rest + 1;
+        result->value != nullptr ? parse_number(result->value, UINT64_MAX, &result->revision) : nullptr;
+    if (rest != nullptr && rest[0] == ' ' && rest[1] != 0) result->value = rest + 1;
     else
         *result =
             (struct host_kv_result){HOST_UNKNOWN, .error = "the answer lacks an index and a hash"};
@@ -75,9 +75,9 @@ static void take_checksum(struct host_kv_result *result) {
 
 /* The text is "REVISION" or "REVISION STORE-REVISION". */
 static bool take_revisions(struct client_request *r, const char *text) {
-    const char *rest = text != NULL ? parse_number(text, UINT64_MAX, &r->revision) : NULL;
-    if (rest != NULL && *rest == ' ') rest = parse_number(rest + 1, UINT64_MAX, &r->store_revision);
-    return rest != NULL && *rest == 0;
+    const char *rest = text != nullptr ? parse_number(text, UINT64_MAX, &r->revision) : nullptr;
+    if (rest != nullptr && *rest == ' ') rest = parse_number(rest + 1, UINT64_MAX, &r->store_revision);
+    return rest != nullptr && *rest == 0;
 }
 
 static bool finish(struct server_client *c, struct client_request *r,
@@ -85,7 +85,7 @@ static bool finish(struct server_client *c, struct client_request *r,
     const uint32_t operation = r->operation;
     r->operation = 0;
     if (result.is_mismatch && operation != HOST_KV_COMPARE_AND_SET) return false;
-    if (result.error != NULL && strlen(result.error) >= KV_NOTE_SIZE) {
+    if (result.error != nullptr && strlen(result.error) >= KV_NOTE_SIZE) {
         snprintf(c->long_error, sizeof c->long_error, "%s fails: %s", r->name, result.error);
         c->host->log(c->host, c->long_error);
     }
@@ -102,8 +102,8 @@ static bool finish(struct server_client *c, struct client_request *r,
     result.revision = r->revision;
     result.store_revision = r->store_revision;
     if (is_checksum && result.outcome == HOST_OK) take_checksum(&result);
-    else if (!(operation & (HOST_KV_GET | HOST_KV_LOCAL_GET))) result.value = NULL;
-    if (result.value != NULL) result.value_size = strlen(result.value);
+    else if (!(operation & (HOST_KV_GET | HOST_KV_LOCAL_GET))) result.value = nullptr;
+    if (result.value != nullptr) result.value_size = strlen(result.value);
     if (result.outcome != HOST_OK && c->leader != c->config->id) result.leader = c->leader;
     c->has_succeeded |= result.outcome == HOST_OK;
     c->awaits_success &= result.outcome != HOST_OK;
@@ -123,16 +123,16 @@ void server_client_poll(struct server_client *c, struct text *out) {
         c->leader = 0;
     }
     const uint32_t query = c->operations & (c->is_ready ? CLIENT_LEADER : CLIENT_READY);
-    if (query != 0 && count_open(c, query) == 0 && begin(c, query, NULL, 0, out))
+    if (query != 0 && count_open(c, query) == 0 && begin(c, query, nullptr, 0, out))
         text_add(out, "\n");
 }
 
-/* Sets `rest` to what follows the word, or to NULL if nothing does. */
+/* Sets `rest` to what follows the word, or to nullptr if nothing does. */
 static bool starts_with(const char *text, const char *word, const char **rest) {
     const size_t length = strlen(word);
     if (strncmp(text, word, length) != 0 || (text[length] != 0 && text[length] != ' '))
         return false;
-    *rest = text[length] != 0 ? text + length + 1 : NULL;
+    *rest = text[length] != 0 ? text + length + 1 : nullptr;
     return true;
 }
 
@@ -140,7 +140,7 @@ static void report_violation(struct server_client *c, uint64_t number, const cha
     char reason[400];
     snprintf(reason, sizeof reason, "%s: %s",
              number != 0 ? request_at(c, number)->name : "outside of a request",
-             text != NULL ? text : "no reason is given");
+             text != nullptr ? text : "no reason is given");
     c->host->panic(c->host, KIND_CLIENT_ASSERTION, reason);
 }
 
@@ -148,7 +148,7 @@ bool server_client_take_answer(struct server_client *c, const char *line) {
     struct host_kv_result result = {.outcome = HOST_OK};
     uint64_t number;
     const char *text = parse_number(line, c->last_number, &number), *assertion, *revisions;
-    if (text == NULL) return false;
+    if (text == nullptr) return false;
     if (starts_with(text, " violation", &assertion)) {
         report_violation(c, number, assertion);
         return true;
@@ -156,7 +156,7 @@ bool server_client_take_answer(struct server_client *c, const char *line) {
     const bool is_uncounted = starts_with(text, " unknown AssertionError:", &assertion);
     if (is_uncounted)
         c->host->count_result(c->host, RESULT_UNCOUNTED_ASSERTION,
-                              assertion != NULL ? assertion : "");
+                              assertion != nullptr ? assertion : "");
     if (number == 0) return is_uncounted;
     struct client_request *r = request_at(c, number);
     if (starts_with(text, " revision", &revisions)) return take_revisions(r, revisions);
@@ -164,6 +164,6 @@ bool server_client_take_answer(struct server_client *c, const char *line) {
     else if (starts_with(text, " unknown", &result.error)) result.outcome = HOST_UNKNOWN;
     else if (strcmp(text, " mismatch") == 0) result.is_mismatch = true;
     else if (!starts_with(text, " ok", &result.value)) return false;
-    if (result.outcome != HOST_OK && result.error == NULL) result.error = text + 1;
+    if (result.outcome != HOST_OK && result.error == nullptr) result.error = text + 1;
     return r->operation == 0 || finish(c, r, result);
 }

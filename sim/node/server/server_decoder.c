@@ -49,7 +49,7 @@ static void begin_run(void *state) {
     s->completions.count = 0;
     s->sample[0] = 0;
     s->tls_port = 0;
-    decoder_process_ask(&s->process, (struct decoder_request){.command = DECODER_RESET}, "", NULL,
+    decoder_process_ask(&s->process, (struct decoder_request){.command = DECODER_RESET}, "", nullptr,
                         (struct wire_message){0});
 }
 
@@ -109,9 +109,9 @@ static void decode_data(struct server_decoder *s, const struct segment *g, const
     const struct map_key own = {{g->source_token, route.source}};
     const struct map_key other = {{g->target_token, route.target}};
     struct connection *c = key_map_find(&s->connections, own, sizeof *c);
-    const bool is_dialer = c != NULL;
+    const bool is_dialer = c != nullptr;
     if (!is_dialer) c = key_map_find(&s->connections, other, sizeof *c);
-    if (c == NULL) return;
+    if (c == nullptr) return;
     struct direction *d = is_dialer ? &c->from_dialer : &c->from_listener;
     const uint64_t start = d->decoded, end = g->position + size;
     if (g->position > start) return;
@@ -174,7 +174,7 @@ static bool find_file(const struct server_description *d, const struct descripti
     for (size_t i = 0; i < sizeof built_in / sizeof built_in[0]; i++) {
         if (strcmp(name, built_in[i][0]) != 0) continue;
         const char *directory = installed_directory("sdk/server/decoders");
-        text_add(path, "%s/%s", directory != NULL ? directory : "", built_in[i][1]);
+        text_add(path, "%s/%s", directory != nullptr ? directory : "", built_in[i][1]);
         return true;
     }
     if (strncmp(name, project, strlen(project)) == 0) name += strlen(project);
@@ -186,7 +186,7 @@ static bool find_file(const struct server_description *d, const struct descripti
 
 bool server_decoder_open(struct server_description *d, struct text *problem) {
     const struct description_entry *e = description_find(d, "messages", 0);
-    if (e == NULL) return true;
+    if (e == nullptr) return true;
     struct decoder_process process = {.line = e->line};
     struct text path = text_begin(process.path, sizeof process.path);
     if (!find_file(d, e, &path, problem)) return false;
@@ -194,9 +194,9 @@ bool server_decoder_open(struct server_description *d, struct text *problem) {
         return description_fail(problem, e->line, "cannot read %.100s: %s", e->value,
                                 strerror(errno));
     confine_prepare();
-    struct server_decoder *s = shortage_realloc(NULL, sizeof *s, "read a description");
+    struct server_decoder *s = shortage_realloc(nullptr, sizeof *s, "read a description");
     *s = (struct server_decoder){
-        .decoder = {.has_all_voters = description_find(d, "voters", 0) == NULL,
+        .decoder = {.has_all_voters = description_find(d, "voters", 0) == nullptr,
                     .state = s,
                     .begin_run = begin_run,
                     .decode = decode,

@@ -32,22 +32,22 @@ static const struct named_bit operations[] = {{"put", HOST_KV_PUT},
                                               {KV_CHECKSUM, CLIENT_CHECKSUM},
                                               {KV_LEAVE, CLIENT_LEAVE},
                                               {KV_JOIN, CLIENT_JOIN},
-                                              {NULL, 0}};
+                                              {nullptr, 0}};
 /* A node of host.h says this by omitting a capability, so no requirement has the bit. */
 enum { NO_FILE_ERRORS = 1 << 30 };
 static const struct named_bit requirements[] = {{"no-power-loss", HOST_NO_POWER_LOSS},
                                                 {"no-crashes", HOST_NO_CRASHES},
                                                 {"no-file-errors", NO_FILE_ERRORS},
                                                 {"two-voters", HOST_TWO_VOTERS},
-                                                {NULL, 0}};
+                                                {nullptr, 0}};
 static const struct named_bit allowances[] = {{"repeated-writes", ALLOWS_REPEATED_WRITES},
                                               {"early-faults", ALLOWS_EARLY_FAULTS},
                                               {"copied-client", ALLOWS_COPIED_CLIENT},
-                                              {NULL, 0}};
+                                              {nullptr, 0}};
 
 const char *description_operation_name(uint32_t operation) {
     const struct named_bit *row = operations;
-    while (row->name != NULL && row->bit != operation) row++;
+    while (row->name != nullptr && row->bit != operation) row++;
     return row->name;
 }
 
@@ -72,7 +72,7 @@ static const struct description_entry *find_in(const struct server_description *
                                                const char *section, const char *key) {
     for (const struct description_entry *e = d->entries; e < d->entries + d->entry_count; e++)
         if (strcmp(e->section, section) == 0 && strcmp(e->key, key) == 0) return e;
-    return NULL;
+    return nullptr;
 }
 
 const struct description_entry *description_find(const struct server_description *d,
@@ -80,7 +80,7 @@ const struct description_entry *description_find(const struct server_description
     char section[16];
     snprintf(section, sizeof section, "n%u", node);
     const struct description_entry *own = find_in(d, section, key);
-    return own != NULL ? own : find_in(d, "", key);
+    return own != nullptr ? own : find_in(d, "", key);
 }
 
 const struct description_entry *description_command(const struct server_description *d,
@@ -88,14 +88,14 @@ const struct description_entry *description_command(const struct server_descript
                                                     const struct host_config *config) {
     if (!description_is_joining(config)) return description_find(d, key, config->id);
     const struct description_entry *own = find_in(d, "join", key);
-    return own != NULL ? own : find_in(d, "", key);
+    return own != nullptr ? own : find_in(d, "", key);
 }
 
 /* ---- the syntax ---- */
 
 static bool is_number(const char *text, uint64_t least, uint64_t most, uint64_t *out) {
     const char *rest = parse_number(text, most, out);
-    return rest != NULL && *rest == 0 && *out >= least;
+    return rest != nullptr && *rest == 0 && *out >= least;
 }
 
 static bool is_section(const char *name) {
@@ -108,12 +108,12 @@ static bool is_section(const char *name) {
 static const char *const main_keys[] = {
     "server",         "client",        "setup",    "election-timeout", "operations",
     "own-operations", "requires",      "allows",   "voters",           "processors",
-    "nodes",          "restart-after", "messages", "absent-calls",     NULL};
+    "nodes",          "restart-after", "messages", "absent-calls",     nullptr};
 
-/* Returns the key of the main part that differs least from the word, and by at most so many letters; or NULL. */
+/* Returns the key of the main part that differs least from the word, and by at most so many letters; or nullptr. */
 static const char *find_main_key(const char *word, uint32_t most) {
-    const char *found = NULL;
-    for (const char *const *key = main_keys; *key != NULL; key++) {
+    const char *found = nullptr;
+    for (const char *const *key = main_keys; *key != nullptr; key++) {
         const uint32_t distance = spelling_distance(word, strlen(word), *key, strlen(*key));
         if (distance > most) continue;
         most = distance;
@@ -134,11 +134,11 @@ static bool stands_alone(const char *line, const struct description_entry *above
     const size_t length = strcspn(line, BLANKS "=:");
     const char *after = line + length, *sign = after + strspn(after, BLANKS);
     snprintf(word, sizeof word, "%.*s", (int)length, line);
-    if (line[0] == '[' && strchr(line, ']') != NULL) {
+    if (line[0] == '[' && strchr(line, ']') != nullptr) {
         snprintf(word, sizeof word, "%.*s", (int)strcspn(line + 1, "]"), line + 1);
         return is_section(word) || !has_command(above);
     }
-    const bool is_key = find_main_key(word, 0) != NULL;
+    const bool is_key = find_main_key(word, 0) != nullptr;
     if (*sign == ':') return is_key && strspn(sign + 1, BLANKS) > 0;
     return *sign == '=' && (is_key || sign > after || !has_command(above));
 }
@@ -146,7 +146,7 @@ static bool stands_alone(const char *line, const struct description_entry *above
 /* An indented line continues a value, and is moved to its end. */
 static bool split_entries(struct server_description *d, size_t size, struct text *problem) {
     const char *section = "";
-    char *value = NULL;
+    char *value = nullptr;
     for (struct text_lines l = text_lines_begin(d->text, size); text_lines_next(&l);) {
         const uint32_t number = l.number;
         char *whole = d->text + (l.line - d->text);
@@ -157,7 +157,7 @@ static bool split_entries(struct server_description *d, size_t size, struct text
         if (line[length - 1] == '\\' && (length == 1 || line[length - 2] != '\\'))
             return description_fail(
                 problem, number, "remove the final backslash; an indented line continues a value");
-        if (line != whole && value != NULL) {
+        if (line != whole && value != nullptr) {
             const struct description_entry *above = &d->entries[d->entry_count - 1];
             if (stands_alone(line, above))
                 return description_fail(
@@ -169,15 +169,15 @@ static bool split_entries(struct server_description *d, size_t size, struct text
         } else if (line[0] == '[' && line[length - 1] == ']') {
             line[length - 1] = 0;
             section = line + 1;
-            value = NULL;
+            value = nullptr;
             if (!is_section(section))
                 return description_fail(
                     problem, number,
                     "expected [options], [files], [templates], [join] or a node such as [n1]");
         } else {
             const char *key = text_trim(strsep(&line, "="));
-            if (line == NULL) return description_fail(problem, number, "expected KEY = VALUE");
-            if (find_in(d, section, key) != NULL)
+            if (line == nullptr) return description_fail(problem, number, "expected KEY = VALUE");
+            if (find_in(d, section, key) != nullptr)
                 return description_fail(problem, number, "'%.60s' is given twice", key);
             if (d->entry_count == DESCRIPTION_ENTRIES_MAX)
                 return description_fail(problem, number, "there are too many entries");
@@ -191,8 +191,8 @@ static bool split_entries(struct server_description *d, size_t size, struct text
 /* True at a word for which a shell would redirect, join commands or expand a variable. */
 static bool is_for_shell(const char *at) {
     if (at[0] == '=' || at[0] == ':') return at[1] == '$' && isupper((unsigned char)at[2]);
-    if (strchr(BLANKS, at[0]) == NULL || at[1] == 0) return false;
-    return strchr("<>|&;`", at[1]) != NULL || strncmp(at + 1, "2>", 2) == 0 ||
+    if (strchr(BLANKS, at[0]) == nullptr || at[1] == 0) return false;
+    return strchr("<>|&;`", at[1]) != nullptr || strncmp(at + 1, "2>", 2) == 0 ||
            (at[1] == '$' && (isupper((unsigned char)at[2]) || at[2] == '('));
 }
 
@@ -207,7 +207,7 @@ static bool check_words(const struct description_entry *e, struct text *problem)
         else if (closing != 0) closing = *at == closing ? 0 : closing;
         else if (*at == '"' || *at == '\'' || *at == '{')
             closing = *at == '{' ? '}' : (unsigned char)*at;
-        else if (strchr(BLANKS, at[0]) != NULL && at[1] == '#') {
+        else if (strchr(BLANKS, at[0]) != nullptr && at[1] == '#') {
             const bool is_text = has_command(e) || strcmp(e->key, "restart-after") == 0;
             if (is_text) warning_print("description", comment, e->line, at + 1, e->key);
             else text_add(problem, comment, e->line, at + 1, e->key);
@@ -232,14 +232,14 @@ static bool check_words(const struct description_entry *e, struct text *problem)
 /* A line that is added at the end of the file falls under its last section. */
 static bool fail_in_section(const struct description_entry *e, const char *expected,
                             struct text *problem) {
-    if (find_main_key(e->key, 0) == NULL) return description_fail(problem, e->line, "%s", expected);
+    if (find_main_key(e->key, 0) == nullptr) return description_fail(problem, e->line, "%s", expected);
     return description_fail(problem, e->line, "'%s' belongs before the first section", e->key);
 }
 
 static bool fail_at_unknown_key(const struct description_entry *e, struct text *problem) {
     const char *meant = find_main_key(e->key, 2);
     description_fail(problem, e->line, "unknown key '%.60s'", e->key);
-    if (meant != NULL) text_add(problem, "; did you mean '%s'?", meant);
+    if (meant != nullptr) text_add(problem, "; did you mean '%s'?", meant);
     return false;
 }
 
@@ -250,11 +250,11 @@ static bool read_set(const struct description_entry *e, const struct named_bit *
     char word[40];
     for (const char *list = e->value; description_next_word(&list, word, sizeof word);) {
         const struct named_bit *row = rows;
-        while (row->name != NULL && strcmp(row->name, word) != 0) row++;
+        while (row->name != nullptr && strcmp(row->name, word) != 0) row++;
         *out |= row->bit;
-        if (row->name != NULL) continue;
+        if (row->name != nullptr) continue;
         description_fail(problem, e->line, "'%s' is none of", word);
-        for (row = rows; row->name != NULL; row++) text_add(problem, " %s", row->name);
+        for (row = rows; row->name != nullptr; row++) text_add(problem, " %s", row->name);
         return false;
     }
     return true;
@@ -281,9 +281,9 @@ static bool read_count(const struct description_entry *e, uint32_t most, uint32_
 static bool read_timeout(const struct description_entry *e, struct host_impl *impl,
                          struct text *problem) {
     enum { LEAST_US = 10 * 1000, MOST_US = 30 * 1000 * 1000 };
-    static const struct unit units[] = {{"ms", 1000}, {"s", 1000 * 1000}, {NULL, 0}};
+    static const struct unit units[] = {{"ms", 1000}, {"s", 1000 * 1000}, {nullptr, 0}};
     const char *rest = parse_quantity(e->value, units, MOST_US, &impl->election_min_us);
-    if (rest == NULL || *rest != 0 || impl->election_min_us < LEAST_US)
+    if (rest == nullptr || *rest != 0 || impl->election_min_us < LEAST_US)
         return description_fail(problem, e->line, "expected a time from 10ms to 30s");
     impl->election_max_us = 2 * impl->election_min_us;
     impl->heartbeat_us = impl->election_min_us / 10;
@@ -315,7 +315,7 @@ static bool read_restart(const struct description_entry *e, struct server_descri
                          struct text *problem) {
     uint64_t status;
     const char *rest = parse_number(e->value, UINT8_MAX, &status);
-    if (rest == NULL || (*rest != 0 && strspn(rest, BLANKS) == 0))
+    if (rest == nullptr || (*rest != 0 && strspn(rest, BLANKS) == 0))
         return description_fail(
             problem, e->line,
             "expected an exit status, and then any text that the server prints before it");
@@ -330,7 +330,7 @@ static bool check_digits(const struct description_entry *e, struct text *problem
         const bool has_comma =
             isdigit((unsigned char)at[0]) && at[1] == ',' && isdigit((unsigned char)at[2]);
         const bool has_zero =
-            strchr(BLANKS, at[0]) != NULL && at[1] == '0' && isdigit((unsigned char)at[2]);
+            strchr(BLANKS, at[0]) != nullptr && at[1] == '0' && isdigit((unsigned char)at[2]);
         if (has_comma || has_zero)
             return description_fail(
                 problem, e->line,
@@ -370,9 +370,9 @@ static bool read_calls(const struct description_entry *e, struct host_impl *impl
             return description_fail(problem, e->line,
                                     "there may be %d operations, with names of %d bytes",
                                     HOST_KV_CALLS_MAX, HOST_OPTION_NAME_SIZE - 1);
-        if (!isalnum((unsigned char)word[0]) || strpbrk(word, "\"';") != NULL)
+        if (!isalnum((unsigned char)word[0]) || strpbrk(word, "\"';") != nullptr)
             return description_fail(problem, e->line, "'%s' is no name such as compact", word);
-        for (const struct named_bit *row = operations; row->name != NULL; row++)
+        for (const struct named_bit *row = operations; row->name != nullptr; row++)
             if (strcmp(row->name, word) == 0)
                 return description_fail(problem, e->line, "'%s' belongs under operations", word);
         stpcpy(impl->kv_calls[count], word);
@@ -414,7 +414,7 @@ static bool read_entry(struct server_description *d, const struct description_en
     if (strcmp(key, "voters") == 0) return read_voters(e, &d->impl, problem);
     if (strcmp(key, "nodes") == 0) return read_nodes(e, d, problem);
     if (strcmp(key, "restart-after") == 0) return read_restart(e, d, problem);
-    return find_main_key(key, 0) != NULL || fail_at_unknown_key(e, problem);
+    return find_main_key(key, 0) != nullptr || fail_at_unknown_key(e, problem);
 }
 
 static bool check_replacement(const struct server_description *d, struct text *problem) {
@@ -433,9 +433,9 @@ static bool check_replacement(const struct server_description *d, struct text *p
 static bool read_text(const char *path, struct server_description *out, struct text *problem) {
     char real[PATH_MAX];
     size_t size;
-    if (realpath(path, real) == NULL) return description_fail(problem, 0, "%s", strerror(errno));
+    if (realpath(path, real) == nullptr) return description_fail(problem, 0, "%s", strerror(errno));
     char *text = text_file_read(path, DESCRIPTION_SIZE_MAX, &size, problem);
-    if (text == NULL) return false;
+    if (text == nullptr) return false;
     memcpy(out->text, text, size + 1);
     free(text);
     stpcpy(out->directory, dirname(real));
@@ -451,11 +451,11 @@ bool description_read(const char *path, struct server_description *out, struct t
         if (!check_words(&out->entries[i], problem) || !read_entry(out, &out->entries[i], problem))
             return false;
     for (size_t i = 0; i < sizeof required / sizeof required[0]; i++)
-        if (find_in(out, "", required[i]) == NULL)
+        if (find_in(out, "", required[i]) == nullptr)
             return description_fail(problem, 0, "it lacks the line '%s = ...'", required[i]);
     if ((out->allowances & ALLOWS_REPEATED_WRITES) && (out->operations & HOST_KV_COMPARE_AND_SET))
         return description_fail(problem, 0, "with repeated-writes, cas has no reliable result");
-    if (out->restart_text != NULL && (out->impl.requirements & HOST_NO_CRASHES))
+    if (out->restart_text != nullptr && (out->impl.requirements & HOST_NO_CRASHES))
         return description_fail(problem, 0,
                                 "with no-crashes, restart-after cannot restart a server");
     if (out->nodes_min == 1 && (out->impl.requirements & HOST_TWO_VOTERS))

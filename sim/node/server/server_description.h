@@ -33,24 +33,24 @@ struct server_description {
     uint32_t entry_count;
     uint32_t operations, processors, allowances;
     bool rules_out_file_errors;
-    const struct wire_decoder *decoder; /* NULL: its messages are not decoded. */
+    const struct wire_decoder *decoder; /* nullptr: its messages are not decoded. */
     uint32_t nodes_min, nodes_max;      /* 0: any size will do. */
     /* A supervisor restarts a server that prints this text, and then exits with this status. */
-    const char *restart_text; /* NULL: no exit is declared. */
+    const char *restart_text; /* nullptr: no exit is declared. */
     uint32_t restart_status;
     uint64_t hash; /* Of its text, and of the programs and files that it names. */
 };
 
 /* REQUIRES: `out` is zeroed. */
 bool description_read(const char *path, struct server_description *out, struct text *problem);
-/* Returns the entry of that node's section, or else of the first one, or NULL. */
+/* Returns the entry of that node's section, or else of the first one, or nullptr. */
 const struct description_entry *description_find(const struct server_description *, const char *key,
                                                  uint32_t node);
 /* True if the node has lost its disk after it left, and so gets the section [join] instead of its own. */
 static inline bool description_is_joining(const struct host_config *config) {
     return (config->voters >> config->id & 1) == 0;
 }
-/* Returns the command with that key for the node that starts with this configuration, or NULL. */
+/* Returns the command with that key for the node that starts with this configuration, or nullptr. */
 const struct description_entry *description_command(const struct server_description *,
                                                     const char *key, const struct host_config *);
 const char *description_operation_name(uint32_t operation);

@@ -17,7 +17,7 @@ static uint64_t moment_ago(const struct server_node *n) {
 }
 
 /* A fault of the description would end every seed, so it ends the command instead. */
-_Noreturn static void end_command(const struct server_node *n, const struct program *p,
+[[noreturn]] static void end_command(const struct server_node *n, const struct program *p,
                                   const char *headline) {
     char withheld[WITHHELD_TEXT_SIZE];
     struct text t = text_begin(withheld, sizeof withheld);
@@ -65,20 +65,20 @@ enum blame server_blame_for_exit(const struct server_node *n, const struct progr
 void server_report_exit(struct server_node *n, struct program *p, const struct link_call *call) {
     const bool is_exit = call->operation == LINK_EXIT;
     const bool is_explained = (is_exit || call->number == SIGABRT) && p->output.count > 0;
-    const char *function = is_explained ? server_output_function(&p->output) : NULL;
+    const char *function = is_explained ? server_output_function(&p->output) : nullptr;
     char words[120], kind[2 * sizeof words + 2 * FRAME_FUNCTION_SIZE],
         reason[2 * PRINTED_LINE_SIZE];
     struct text t = text_begin(words, sizeof words);
     if (is_exit) text_add(&t, "status %u", (unsigned)call->number);
     else text_add(&t, "%s", crash_signal_name((int)call->number));
     if (link_call_data(call)[0] != 0) text_add(&t, " in %s", link_call_data(call));
-    snprintf(reason, sizeof reason, "exits with %s%s%s%s%s", words, function != NULL ? " in " : "",
-             function != NULL ? function : "", is_explained ? ": " : "",
+    snprintf(reason, sizeof reason, "exits with %s%s%s%s%s", words, function != nullptr ? " in " : "",
+             function != nullptr ? function : "", is_explained ? ": " : "",
              is_explained ? p->output.headline.text : "");
     if (is_explained) server_output_add_signature(&p->output, &t);
     t = text_begin(kind, sizeof kind);
     text_add(&t, "%s", words);
-    if (function != NULL) text_add(&t, KIND_FUNCTION_MARK "%s", function);
+    if (function != nullptr) text_add(&t, KIND_FUNCTION_MARK "%s", function);
     if (is_explained) server_output_add_error(&p->output, &t);
     server_fail(n, p,
                 !is_exit && p->role == LINK_SERVER ? BLAME_SERVER : server_blame_for_exit(n, p),
@@ -92,19 +92,19 @@ const char *server_stacks(void *node) {
     struct program *server = &n->programs[SERVER];
     struct text t = text_begin(lines, sizeof lines);
     for (struct program *p = n->programs; p < n->programs + PROGRAM_COUNT; p++) {
-        if (p->process.link != NULL) p->process.link->outsiders = calls_of(n->host)->outsiders;
+        if (p->process.link != nullptr) p->process.link->outsiders = calls_of(n->host)->outsiders;
         const char *troubles = server_process_query(&p->process, LINK_QUERY_TROUBLES);
-        if (troubles != NULL && troubles[0] != 0)
+        if (troubles != nullptr && troubles[0] != 0)
             text_add(&t, "\n" NOTE_MARK "the %s of n%u %s", launch_role_name(p->role), n->config.id,
                      troubles);
     }
     const char *ports = server_process_query(&server->process, LINK_QUERY_PORTS);
-    if (ports != NULL && !n->client.has_succeeded)
+    if (ports != nullptr && !n->client.has_succeeded)
         text_add(&t, "\n" NOTE_MARK "the server listens on %s", ports);
     const uint64_t from_us = n->is_new && !n->client.has_succeeded ? 0 : moment_ago(n);
     server_withheld_add_recent(&server->withheld, from_us, "\n" NOTE_MARK, &t);
     server_withheld_add_earlier(&server->withheld, from_us, "\n" DETAIL_MARK, &t);
-    if (ports != NULL && n->config.is_tracing && !n->has_ended)
+    if (ports != nullptr && n->config.is_tracing && !n->has_ended)
         thread_dump_add(&server->process, &t);
     return lines + (t.length > 0);
 }

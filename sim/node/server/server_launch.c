@@ -33,7 +33,7 @@ struct launch {
     enum link_role role;
     char *out;
     size_t size;    /* It may exceed the room in `out`. */
-    uint64_t *hash; /* NULL except in launch_check(), which also warns. */
+    uint64_t *hash; /* nullptr except in launch_check(), which also warns. */
     struct text *problem;
 };
 
@@ -53,17 +53,17 @@ static void add(struct launch *l, enum link_setting setting, const char *first,
 /* ---- real files ---- */
 
 static void hash_file(const struct launch *l, const char *path) {
-    if (l->hash != NULL) real_input_hash(path, l->hash);
+    if (l->hash != nullptr) real_input_hash(path, l->hash);
 }
 
-/* Returns the rest of the path, from its slash on, or NULL. */
+/* Returns the rest of the path, from its slash on, or nullptr. */
 static const char *below(const char *directory, const char *path) {
     const size_t length = strlen(directory);
-    return strncmp(path, directory, length) == 0 && path[length] == '/' ? path + length : NULL;
+    return strncmp(path, directory, length) == 0 && path[length] == '/' ? path + length : nullptr;
 }
 
 static void real_path_of(const struct launch *l, const char *name, char out[LONG_PATH_SIZE]) {
-    if (below(PROJECT, name) != NULL) name = below(PROJECT, name) + 1;
+    if (below(PROJECT, name) != nullptr) name = below(PROJECT, name) + 1;
     if (name[0] == '/') snprintf(out, LONG_PATH_SIZE, "%s", name);
     else snprintf(out, LONG_PATH_SIZE, "%s/%s", l->description->directory, name);
 }
@@ -95,9 +95,9 @@ static bool add_files(struct launch *l) {
     const char *sdk = installed_directory("sdk/server/python");
     for (size_t i = 0; i < SYSTEM_PATH_COUNT; i++)
         add(l, LINK_MOUNT, system_paths[i], system_paths[i]);
-    if (sdk != NULL) add(l, LINK_MOUNT, SDK, sdk);
+    if (sdk != nullptr) add(l, LINK_MOUNT, SDK, sdk);
     add(l, LINK_MOUNT, PROJECT, d->directory);
-    if (getenv("HOME") != NULL) add(l, LINK_REAL_HOME, getenv("HOME"), "");
+    if (getenv("HOME") != nullptr) add(l, LINK_REAL_HOME, getenv("HOME"), "");
     for (const struct description_entry *e = d->entries; e < d->entries + d->entry_count; e++) {
         const bool is_template = strcmp(e->section, "templates") == 0;
         if ((is_template || strcmp(e->section, "files") == 0) && !add_file(l, e, is_template))
@@ -119,12 +119,12 @@ static void search_path(const struct launch *l, const char *name, char out[LONG_
     char directory[PATH_MAX], here[PATH_MAX] = "", path[LONG_PATH_SIZE], first[LONG_PATH_SIZE] = "";
     const char *lists[] = {getenv("PATH"), "/usr/bin:/usr/sbin"};
     out[0] = 0;
-    for (size_t i = lists[0] == NULL; i < sizeof lists / sizeof lists[0]; i++)
-        for (const char *at = lists[i]; at != NULL && !is_binary(out);) {
+    for (size_t i = lists[0] == nullptr; i < sizeof lists / sizeof lists[0]; i++)
+        for (const char *at = lists[i]; at != nullptr && !is_binary(out);) {
             const char *colon = strchr(at, ':');
             snprintf(directory, sizeof directory, "%.*s", (int)strcspn(at, ":"), at);
-            at = colon != NULL ? colon + 1 : NULL;
-            if (directory[0] != '/' && realpath(directory[0] != 0 ? directory : ".", here) == NULL)
+            at = colon != nullptr ? colon + 1 : nullptr;
+            if (directory[0] != '/' && realpath(directory[0] != 0 ? directory : ".", here) == nullptr)
                 continue;
             snprintf(path, sizeof path, "%s/%.*s", directory[0] == '/' ? directory : here,
                      NAME_MAX + 1, name);
@@ -132,7 +132,7 @@ static void search_path(const struct launch *l, const char *name, char out[LONG_
             stpcpy(out, path);
             if (first[0] == 0) stpcpy(first, path);
         }
-    if (l->hash != NULL && is_binary(out) && strcmp(first, out) != 0)
+    if (l->hash != nullptr && is_binary(out) && strcmp(first, out) != 0)
         warning_print(
             "description",
             "the shell would run %s, which is a script, so raftsim runs %s instead; put the "
@@ -145,14 +145,14 @@ static bool hides_locks(const struct elf_image *file) {
     struct elf_table table;
     for (size_t next = 0; elf_next_table(file, &next, &table);)
         if (!table.is_dynamic) return false;
-    if (elf_section_named(file, ".go.buildinfo") == NULL)
-        return elf_section_named(file, ".interp") == NULL;
+    if (elf_section_named(file, ".go.buildinfo") == nullptr)
+        return elf_section_named(file, ".interp") == nullptr;
     return !go_functions_find(file, &(struct go_functions){0});
 }
 
 static void check_symbols(const struct launch *l, const char *path, const char *name) {
     struct elf_image file;
-    if (l->hash == NULL || !elf_map(path, &file)) return;
+    if (l->hash == nullptr || !elf_map(path, &file)) return;
     if (hides_locks(&file))
         warning_print(
             "description",
@@ -167,13 +167,13 @@ static bool holds_home(const char *directory) {
     char home[PATH_MAX];
     if (directory[0] == 0) return true;
     const char *given = getenv("HOME");
-    if (given == NULL || realpath(given, home) == NULL) return false;
-    return strcmp(directory, home) == 0 || below(directory, home) != NULL;
+    if (given == nullptr || realpath(given, home) == nullptr) return false;
+    return strcmp(directory, home) == 0 || below(directory, home) != nullptr;
 }
 
 static bool is_of_system(const char *path) {
     for (size_t i = 0; i < SYSTEM_PATH_COUNT; i++)
-        if (below(system_paths[i], path) != NULL) return true;
+        if (below(system_paths[i], path) != nullptr) return true;
     return false;
 }
 
@@ -184,8 +184,8 @@ static void mount_program(struct launch *l, const char *path, const char *mount,
     char prefix[LONG_PATH_SIZE];
     stpcpy(out, path);
     const char *in_project =
-        strstr(path, "/../") == NULL ? below(l->description->directory, path) : NULL;
-    if (in_project != NULL) {
+        strstr(path, "/../") == nullptr ? below(l->description->directory, path) : nullptr;
+    if (in_project != nullptr) {
         snprintf(out, LONG_PATH_SIZE, PROJECT "%s", in_project);
         return;
     }
@@ -212,21 +212,21 @@ static void mount_python_home(struct launch *l, const char *program) {
              program);
     path_peek(path, text + 1, sizeof text - 2);
     char *home = strstr(text, key);
-    if (home == NULL) return;
+    if (home == nullptr) return;
     home += strlen(key);
     home[strcspn(home, "\r\n")] = 0;
     if (home[0] != '/' || !path_has_suffix(home, "/bin") || is_of_system(home)) return;
     *strrchr(home, '/') = 0;
-    if (realpath(home, resolved) != NULL && resolved[1] != 0 && !holds_home(resolved))
+    if (realpath(home, resolved) != nullptr && resolved[1] != 0 && !holds_home(resolved))
         add(l, LINK_MOUNT, home, home);
 }
 
 /* The first argument is the name before links are followed, by which Python finds a virtual environment. */
 static bool add_program(struct launch *l, const char *name, uint32_t line) {
     char path[LONG_PATH_SIZE], resolved[PATH_MAX], seen[LONG_PATH_SIZE];
-    if (strchr(name, '/') != NULL) real_path_of(l, name, path);
+    if (strchr(name, '/') != nullptr) real_path_of(l, name, path);
     else search_path(l, name, path);
-    if (realpath(path, resolved) == NULL)
+    if (realpath(path, resolved) == nullptr)
         return description_fail(l->problem, line, "cannot find the program '%.100s'", name);
     if (!is_binary(resolved))
         return description_fail(l->problem, line,
@@ -245,12 +245,12 @@ static bool add_program(struct launch *l, const char *name, uint32_t line) {
 
 /* ---- the command ---- */
 
-/* Removes the quotes of the next word in place, as a shell does. Returns NULL if one is not closed. */
+/* Removes the quotes of the next word in place, as a shell does. Returns nullptr if one is not closed. */
 static char *take_word(char **rest) {
     char *word = *rest, *end = word, *at = word, quote = 0;
     for (; *at != 0 && (quote != 0 || (*at != ' ' && *at != '\t')); at++) {
         const bool is_escape = at[0] == '\\' && at[1] != 0 &&
-                               (quote == 0 || (quote == '"' && strchr("\"\\", at[1]) != NULL));
+                               (quote == 0 || (quote == '"' && strchr("\"\\", at[1]) != nullptr));
         if (is_escape) *end++ = *++at;
         else if (*at == quote) quote = 0;
         else if (quote == 0 && (*at == '"' || *at == '\'')) quote = *at;
@@ -258,7 +258,7 @@ static char *take_word(char **rest) {
     }
     *rest = at + strspn(at, " \t");
     *end = 0;
-    return quote == 0 ? word : NULL;
+    return quote == 0 ? word : nullptr;
 }
 
 static bool add_words(struct launch *l, char *rest, uint32_t line) {
@@ -268,12 +268,12 @@ static bool add_words(struct launch *l, char *rest, uint32_t line) {
     for (rest += strspn(rest, " \t"); *rest != 0;) {
         char path[LONG_PATH_SIZE];
         const char *word = take_word(&rest);
-        if (word == NULL) return description_fail(l->problem, line, "a quote is not closed");
+        if (word == nullptr) return description_fail(l->problem, line, "a quote is not closed");
         const size_t name_length = strcspn(word, "=/");
         if (has_program) {
             add(l, LINK_ARGUMENT, word, "");
             real_path_of(l, word, path);
-            if (below(PROJECT, word) != NULL) hash_file(l, path);
+            if (below(PROJECT, word) != nullptr) hash_file(l, path);
         } else if (word[name_length] == '=') {
             add(l, LINK_VARIABLE, word, "");
             for (size_t i = 0; i < DEFAULT_COUNT; i++)
@@ -293,11 +293,11 @@ static bool prepare(struct launch *l, const struct description_entry *command) {
     struct text t = text_begin(words, sizeof words);
     const char *unknown =
         placeholders_expand(command->value, l->description->impl.options, l->config, &t);
-    if (unknown != NULL)
+    if (unknown != nullptr)
         return description_fail(l->problem, command->line, "%.*s} is no placeholder or option",
                                 (int)strcspn(unknown, "}"), unknown);
     const struct description_entry *absent = description_find(l->description, "absent-calls", 0);
-    for (const char *list = absent != NULL ? absent->value : "";
+    for (const char *list = absent != nullptr ? absent->value : "";
          description_next_word(&list, call, sizeof call);)
         add(l, LINK_ABSENT_CALL, call, "");
     if (!add_files(l) || !add_words(l, words, command->line)) return false;
@@ -314,7 +314,7 @@ size_t launch_prepare(const struct server_description *d, enum link_role role,
 
 bool launch_check(const struct server_description *d, uint64_t *hash, struct text *problem) {
     const struct host_config config = {.id = 1, .node_count = 1};
-    char *out = shortage_realloc(NULL, LINK_DATA_MAX, "read a description");
+    char *out = shortage_realloc(nullptr, LINK_DATA_MAX, "read a description");
     bool is_valid = true;
     *hash = XXH3_64bits(d->text, sizeof d->text);
     for (const struct description_entry *e = d->entries; e < d->entries + d->entry_count; e++)

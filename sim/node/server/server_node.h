@@ -6,12 +6,12 @@
 #include "base/common/usage.h"
 #include "server_description.h"
 
-/* Reads a description, and starts no program. The result is valid until the process ends, or NULL with a problem. */
+/* Reads a description, and starts no program. The result is valid until the process ends, or nullptr with a problem. */
 const struct server_description *server_open(const char *path, struct text *problem);
 bool server_is_segment(const void *packet);
 bool server_is_rejection(const void *packet);
 usage_measure server_measure; /* It leaves out the client. */
-/* Returns the process of that node's server, even if its program has died; NULL: it has none. */
+/* Returns the process of that node's server, even if its program has died; nullptr: it has none. */
 struct server_process *server_process_of(uint32_t id);
 /* Returns the last error of that node's client that was too long for the history, or "". */
 const char *server_long_error_of(uint32_t id);

@@ -28,22 +28,22 @@ bool printed_line_names_disk_error(const char *line) {
                                         "no space",           "disk space",   "disk full",
                                         "disk is full",       "out of space", "enospc"};
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
-        if (strcasestr(line, words[i]) != NULL) return true;
-    return strstr(line, "EIO") != NULL;
+        if (strcasestr(line, words[i]) != nullptr) return true;
+    return strstr(line, "EIO") != nullptr;
 }
 
 static bool is_routine(const char *line) {
     static const char *const marks[] = {"INFO",  "[INF]", "=info",  "\"info\"",
                                         "DEBUG", "[DBG]", "=debug", "\"debug\""};
     for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++)
-        if (strstr(line, marks[i]) != NULL) return true;
+        if (strstr(line, marks[i]) != nullptr) return true;
     return false;
 }
 
 static enum line_severity severity_of(const char *line) {
     static const char *const fatal[] = {"panic", "fatal", "assertion", "exception in"};
     for (size_t i = 0; i < sizeof fatal / sizeof fatal[0]; i++)
-        if (strcasestr(line, fatal[i]) != NULL) return LINE_FATAL;
+        if (strcasestr(line, fatal[i]) != nullptr) return LINE_FATAL;
     return is_routine(line) ? LINE_ROUTINE : LINE_OTHER;
 }
 
@@ -52,7 +52,7 @@ static bool begins_with_error(const char *line) {
     for (bool may_be_name = true; *line != 0; line += strspn(line, " ")) {
         const size_t length = strcspn(line, " ");
         const char *error = strcasestr(line, "error");
-        if (error != NULL && error < line + length) return true;
+        if (error != nullptr && error < line + length) return true;
         if (!isdigit((unsigned char)line[line[0] == '['])) {
             if (!may_be_name || length == 0 || line[length - 1] != ':') return false;
             may_be_name = false;
@@ -86,8 +86,8 @@ static bool begins_traceback(const char *line) {
 static bool reports_crash(const char *line) {
     if (begins_traceback(line) || strncmp(line, "Node.js v", strlen("Node.js v")) == 0) return true;
     return severity_of(line) == LINE_FATAL && !is_routine(line) &&
-           strcasestr(line, "signal") == NULL && strcasestr(line, "sigterm") == NULL &&
-           strcasestr(line, "terminat") == NULL;
+           strcasestr(line, "signal") == nullptr && strcasestr(line, "sigterm") == nullptr &&
+           strcasestr(line, "terminat") == nullptr;
 }
 
 /* Only Python prints the innermost frame last. In Go, the frames before that of panic() have only passed it on. */
@@ -167,7 +167,7 @@ static void add_omission(struct text *t, uint64_t count) {
 void server_output_add_lines(const struct server_output *o, const char *headline, struct text *t) {
     enum { UNCUT_MAX = 200 };
     const bool has_cause =
-        strlen(headline) < UNCUT_MAX && strstr(headline, o->headline.text) != NULL;
+        strlen(headline) < UNCUT_MAX && strstr(headline, o->headline.text) != nullptr;
     const char *line = (const char *)o->lines.bytes;
     for (uint64_t i = 0, shown = 0; i < o->count; i = next_number(o, i), line = next_line(line)) {
         if (!is_near_end(o, i)) continue;
@@ -223,5 +223,5 @@ void server_output_add_error(const struct server_output *o, struct text *t) {
 const char *server_output_function(const struct server_output *o) {
     const struct traceback *t = &o->traceback;
     const bool is_of_cause = t->time_us + MOMENT_US > o->signature_line.time_us;
-    return t->innermost.function[0] != 0 && is_of_cause ? t->innermost.function : NULL;
+    return t->innermost.function[0] != 0 && is_of_cause ? t->innermost.function : nullptr;
 }

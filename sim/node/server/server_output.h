@@ -61,7 +61,7 @@ void server_output_print_start(const struct server_output *, FILE *);
 void server_output_add_signature(const struct server_output *, struct text *);
 /* Adds those of a line with an error, as a further part of a kind, if other lines have followed it. */
 void server_output_add_error(const struct server_output *, struct text *);
-/* Returns the function in which the traceback of the cause ends, or NULL. */
+/* Returns the function in which the traceback of the cause ends, or nullptr. */
 const char *server_output_function(const struct server_output *);
 
 #endif

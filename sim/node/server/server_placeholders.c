@@ -31,12 +31,12 @@ static void add_for_node(const char *at, const char *end, uint32_t id, struct te
     }
 }
 
-/* `list` is "SEPARATOR:TEXT}". Returns its closing brace, or NULL. */
+/* `list` is "SEPARATOR:TEXT}". Returns its closing brace, or nullptr. */
 static const char *repeat(const char *list, uint32_t count, uint32_t omitted, struct text *out) {
     const char *colon = list + strcspn(list, ":}"), *end = colon;
     for (int depth = 0; *end != 0 && (*end != '}' || depth > 0); end++)
         depth += (*end == '{') - (*end == '}');
-    if (*colon != ':' || *end == 0) return NULL;
+    if (*colon != ':' || *end == 0) return nullptr;
     for (uint32_t id = 1, done = 0; id <= count; id++) {
         if (id == omitted) continue;
         if (done > 0 && colon == list) text_add(out, ",");
@@ -48,9 +48,9 @@ static const char *repeat(const char *list, uint32_t count, uint32_t omitted, st
 
 const char *placeholders_expand(const char *pattern, const struct host_option *options,
                                 const struct host_config *config, struct text *out) {
-    const char *unknown = NULL;
+    const char *unknown = nullptr;
     for (const char *at = pattern; *at != 0; at++) {
-        const char *name = at + 1, *end = NULL;
+        const char *name = at + 1, *end = nullptr;
         const size_t length =
             *at == '{' ? strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-") : 0;
         const bool is_plain = length > 0 && name[length] == '}';
@@ -61,8 +61,8 @@ const char *placeholders_expand(const char *pattern, const struct host_option *o
         } else if (is_name(name, length, "each") || is_name(name, length, "others")) {
             end = repeat(name + length, config->node_count, name[0] == 'o' ? config->id : 0, out);
         }
-        if (end == NULL && is_plain && unknown == NULL) unknown = at;
-        if (end == NULL) text_add_bytes(out, at, 1);
+        if (end == nullptr && is_plain && unknown == nullptr) unknown = at;
+        if (end == nullptr) text_add_bytes(out, at, 1);
         else at = end;
     }
     return unknown;

@@ -6,7 +6,7 @@
 #include "raftsim/host.h"
 
 /* Other braces stay as they are. Returns the first of them that encloses only a name, which is probably a
- * mistake, or NULL. */
+ * mistake, or nullptr. */
 const char *placeholders_expand(const char *pattern, const struct host_option *options,
                                 const struct host_config *, struct text *out);
 

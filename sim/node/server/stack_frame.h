@@ -10,8 +10,6 @@
 #ifndef STACK_FRAME_H
 #define STACK_FRAME_H
 
-#include <stdbool.h>
-
 enum { FRAME_FUNCTION_SIZE = 60, FRAME_PLACE_SIZE = 48 };
 
 struct stack_frame {

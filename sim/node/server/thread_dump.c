@@ -27,8 +27,8 @@ struct thread_dump {
 /* ---- reading the stacks ---- */
 
 static bool waits_for_lock(const struct thread_group *g) {
-    return strstr(g->state, "Mutex") != NULL || strstr(g->state, "semacquire") != NULL ||
-           strstr(g->state, "BLOCKED") != NULL || strstr(g->state, "lock") != NULL;
+    return strstr(g->state, "Mutex") != nullptr || strstr(g->state, "semacquire") != nullptr ||
+           strstr(g->state, "BLOCKED") != nullptr || strstr(g->state, "lock") != nullptr;
 }
 
 static int compare_groups(const void *first, const void *second) {
@@ -58,7 +58,7 @@ static void end_thread(struct thread_dump *d) {
 
 static void add_frame(struct thread_group *g, const struct stack_frame *f) {
     /* The JVM reports a thread in front of a lock of java.util.concurrent only as waiting. */
-    if (f->language == FRAME_JAVA && f->is_generic && strstr(f->function, "Lock.lock") != NULL)
+    if (f->language == FRAME_JAVA && f->is_generic && strstr(f->function, "Lock.lock") != nullptr)
         stpcpy(g->state, "WAITING for a lock");
     if (f->is_generic || g->frame_count == FRAMES_SHOWN) return;
     const size_t length = strlen(g->frames);
@@ -75,10 +75,10 @@ static void take_line(struct thread_dump *d, const char *line) {
     struct stack_frame frame;
     if (sscanf(line, "goroutine %*[^[][%39[^],]", state) == 1 ||
         sscanf(line, " java.lang.Thread.State: %39s", state) == 1 ||
-        strstr(line, "(most recent call first):") != NULL) {
+        strstr(line, "(most recent call first):") != nullptr) {
         end_thread(d);
         stpcpy(d->thread.state, state);
-    } else if (strstr(line, "Java-level deadlock") != NULL) {
+    } else if (strstr(line, "Java-level deadlock") != nullptr) {
         end_thread(d);
         d->thread.count = 0; /* The JVM now repeats stacks. */
     } else if (d->thread.count > 0 && stack_frame_read(d->previous, line, &frame)) {
@@ -99,7 +99,7 @@ static void take_dump_output(struct thread_dump *d, const struct link_call *call
 static uint64_t run_copy(struct server_process *p, enum link_event event, struct thread_dump *d) {
     p->link->event = event;
     p->link->data_size = 0;
-    for (const struct link_call *call; (call = server_process_next_call(p, NULL)) != NULL;) {
+    for (const struct link_call *call; (call = server_process_next_call(p, nullptr)) != nullptr;) {
         p->link->result = -EIO;
         if (call->operation == LINK_OUTPUT) take_dump_output(d, call);
         if (call->operation == LINK_BUSY) subprocess_beat();

@@ -145,7 +145,7 @@ void draw_snapshots(struct draw *d) {
 /* Rare stalls replace the usual ones, and only the runtime of Go reports the places that they need. */
 void draw_rare_stalls(struct draw *d, uint32_t quarters) {
     const struct node_impl *impl = d->request->impl;
-    if (impl == NULL || !node_facts(impl)->has_rare_stalls || !node_has_tasks(impl)) return;
+    if (impl == nullptr || !node_facts(impl)->has_rare_stalls || !node_has_tasks(impl)) return;
     if (profile_node(d->request, node_is_server) && between(d, 0, 3) < quarters)
         d->config->rare_stalls = 4u << between(d, 0, 3);
     set_percent(d, CHOICE_STALL_CRASH, 25 * between(d, 0, 3));

@@ -22,14 +22,14 @@ static bool has_rate(const struct draw *d, enum choice_label label) {
 static void draw_creation_crash(struct draw *d) {
     if (!has_rate(d, CHOICE_CRASH) || coin(d)) return;
     const uint32_t id = between(d, 1, d->config->nodes + d->config->spares);
-    if (d->request->impl == NULL || needs_allow_creation_crash(d->request->impl))
+    if (d->request->impl == nullptr || needs_allow_creation_crash(d->request->impl))
         d->config->creation_crash = 1u << id % 8;
 }
 
 /* Each fault takes its random number, so one declaration changes no other setting of a seed. A node
  * pays for file-corruption with slower writes, which are wasted in a seed that corrupts nothing. */
 static void draw_declared_faults(struct draw *d, const struct node_impl *impl) {
-    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != nullptr; fault++) {
         if (between(d, 1, fault->one_in) != 1 || !needs_allow_fault(impl, fault)) continue;
         if (fault->capability == HOST_FILE_CORRUPTION && !has_rate(d, CHOICE_CORRUPT)) continue;
         if (node_has(impl, fault->capability)) config_set(d->config, config_find(fault->field), 1);
@@ -71,7 +71,7 @@ void draw_environment(struct draw *d) {
     const struct node_impl *impl = d->request->impl;
     const struct cluster_config of_kind = *d->config;
     draw_creation_crash(d);
-    if (impl == NULL) return;
+    if (impl == nullptr) return;
     draw_declared_faults(d, impl);
     draw_file_calls(d, impl);
     if (profile_node(d->request, node_is_server)) draw_sockets(d, impl);

@@ -76,9 +76,9 @@ const struct profile_row profile_table[PROFILE_COUNT] = {
         "every feature; one seed in 32 uses all 63 ids, unless --set spares=3 prevents that",
         draw_independent, .share = {560, 1140, 1140}, .phase_quarters = 3, AIM(COVERAGE_DROP_CUT, COVERAGE_CRASH)},
     [PROFILE_ADVERSARY] = {"adversary", "the kinds that build rare histories on purpose: moves, and below level 2 also rounds and pairs",
-        .draw = NULL},
+        .draw = nullptr},
     [PROFILE_MIXED] = {"mixed", "the default: swarm, reads, changes, load, independent, and each later kind that suits the node",
-        .draw = NULL},
+        .draw = nullptr},
     [PROFILE_MOVES] = {"moves", "chosen nodes are elected, get requests, compact and restart, while only chosen peers react, "
         "so that logs often conflict; below level 2, nodes are also left behind until they need a snapshot",
         draw_moves, .share = {2300, 2540, 3820}, .is_adversary = true, AIM(COVERAGE_DROP_CUT, COVERAGE_ACKNOWLEDGED, COVERAGE_TRUNCATED)},
@@ -144,16 +144,16 @@ static bool is_met(enum need need, const struct profile_request *r) {
     const struct node_impl *impl = r->impl;
     switch (need) {
     case NEED_STORE: return profile_node(r, node_is_store);
-    case NEED_REPLACEMENT: return impl != NULL && node_facts(impl)->replaces_members;
+    case NEED_REPLACEMENT: return impl != nullptr && node_facts(impl)->replaces_members;
     case NEED_SNAPSHOTS: return profile_node(r, node_installs_snapshots);
     case NEED_TCP: return r->has_tcp_faults || profile_node(r, node_is_server);
     case NEED_FILE_ERRORS:
-        return impl != NULL && node_facts(impl)->is_supervised && node_has(impl, HOST_FILE_ERRORS);
+        return impl != nullptr && node_facts(impl)->is_supervised && node_has(impl, HOST_FILE_ERRORS);
     case NEED_HIDDEN_LOGS: return r->hides_logs;
     case NEED_POWER_LOSS:
-        return impl == NULL || !node_requires(impl, HOST_NO_CRASHES | HOST_NO_POWER_LOSS);
+        return impl == nullptr || !node_requires(impl, HOST_NO_CRASHES | HOST_NO_POWER_LOSS);
     case NEED_STATED_SIZE:
-        return impl == NULL || node_facts(impl)->nodes_max == 0 ||
+        return impl == nullptr || node_facts(impl)->nodes_max == 0 ||
                node_facts(impl)->nodes_max >= PLAN_USUAL_NODES;
     case NEED_SIZE: return r->nodes_max >= PLAN_USUAL_NODES;
     case NEED_DEFAULT_STEPS: return has_default_steps(r);
@@ -174,7 +174,7 @@ struct unmet_need profile_unmet_need(const struct profile_request *request, enum
 }
 
 static bool suits(const struct profile_request *request, enum profile kind) {
-    return profile_unmet_need(request, kind).text == NULL;
+    return profile_unmet_need(request, kind).text == nullptr;
 }
 
 static bool is_allowed(const struct profile_request *request, enum profile kind) {
@@ -197,7 +197,7 @@ static enum profile kind_at(enum level level, uint64_t position) {
  * shard, have each kind in about its share. */
 enum profile profile_of(const struct profile_request *request, uint64_t seed) {
     const uint64_t golden_ratio = 0x9e3779b97f4a7c15u;
-    if (profile_table[request->profile].draw != NULL && suits(request, request->profile))
+    if (profile_table[request->profile].draw != nullptr && suits(request, request->profile))
         return request->profile;
     for (int i = 0; i < PROFILE_COUNT && seed != 0; i++)
         if (profile_table[i].first_seed == seed && is_allowed(request, (enum profile)i))

@@ -54,7 +54,7 @@ void profile_expand(const struct profile_request *request, const struct plan *pl
     draw_kind(&d, plan->seed);
     plan_apply(plan, &limits, config, probabilities);
     draw_environment(&d);
-    assert(config_problem(config) == NULL);
+    assert(config_problem(config) == nullptr);
 }
 
 void profile_draw(const struct profile_request *request, uint64_t seed,

@@ -18,7 +18,7 @@ struct draw;
 
 struct profile_row {
     const char *name, *help;
-    void (*draw)(struct draw *d); /* NULL: the profile has several kinds. */
+    void (*draw)(struct draw *d); /* nullptr: the profile has several kinds. */
     uint32_t needs;               /* The bits of kind_table.c; 0: it suits every request. */
     /* The kind's seeds among about 10,000 of `mixed`, at the levels 0, 1, and 2 or above. The seeds of a
      * kind that does not suit the request go to the other kinds. */
@@ -37,7 +37,7 @@ enum profile profile_of(const struct profile_request *request, uint64_t seed);
 bool profile_find(const char *name, enum profile *out);
 
 struct unmet_need {
-    const char *text; /* It completes "the kind needs ..."; NULL: the kind suits the request. */
+    const char *text; /* It completes "the kind needs ..."; nullptr: the kind suits the request. */
     /* The node could have the kind, but --nodes, --steps or --set has turned it off. No level does
      * that: a lower one only adds kinds. */
     bool is_of_options;

@@ -45,7 +45,7 @@ struct profile_request {
     uint32_t nodes_min, nodes_max; /* 1..63 */
     uint32_t steps, steps_min;     /* steps_min: a range, as for nodes; 0: it is always `steps`. */
     uint32_t log_max;              /* The limit of the implementation's log; at least 8. */
-    const struct node_impl *impl;  /* NULL: the run gets nothing that a node must declare. */
+    const struct node_impl *impl;  /* nullptr: the run gets nothing that a node must declare. */
     /* The node draws random numbers itself, or has a state machine of the user. Without it one of
      * three seeds has a node seed, and with it the machine kv: it costs 9 % of a step. */
     bool has_node_seed;
@@ -71,7 +71,7 @@ struct profile_request {
 /* True if the request has a node, and that question of node_facts.h is true of it. */
 static inline bool profile_node(const struct profile_request *request,
                                 bool (*question)(const struct node_impl *)) {
-    return request->impl != NULL && question(request->impl);
+    return request->impl != nullptr && question(request->impl);
 }
 
 /* The smallest of the usual cluster sizes of the request, for searches that cannot vary it by seed. */

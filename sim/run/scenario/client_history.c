@@ -70,12 +70,12 @@ static uint32_t place_of_number(const struct client_history *l, uint64_t operati
 static struct client_history_command *find_command(struct client_history *l,
                                                    const struct scenario *s, text_id name) {
     const uint32_t place = place_of_name(l, s, name);
-    return place != 0 ? &l->commands[place - 1] : NULL;
+    return place != 0 ? &l->commands[place - 1] : nullptr;
 }
 
 static struct client_history_command *command_of_number(struct client_history *l, uint64_t number) {
     const uint32_t place = place_of_number(l, number);
-    return place != 0 ? &l->commands[place - 1] : NULL;
+    return place != 0 ? &l->commands[place - 1] : nullptr;
 }
 
 /* Fills the first free place, which add_command() then takes. REQUIRES: there is one. */
@@ -100,40 +100,40 @@ static struct client_history_session *find_session(struct client_history *l,
                                                    const struct scenario *s, text_id name) {
     for (uint32_t i = 0; i < l->session_count; i++)
         if (is_same(s, l->sessions[i].name, name)) return &l->sessions[i];
-    return NULL;
+    return nullptr;
 }
 
 const struct client_history_command *
 client_history_command(const struct client_history *l, const struct scenario *s, text_id name) {
     const uint32_t place = place_of_name(l, s, name);
-    return place != 0 ? &l->commands[place - 1] : NULL;
+    return place != 0 ? &l->commands[place - 1] : nullptr;
 }
 
 const struct client_history_command *client_history_command_of(const struct client_history *l,
                                                                uint64_t operation) {
     const uint32_t place = place_of_number(l, operation);
-    return place != 0 ? &l->commands[place - 1] : NULL;
+    return place != 0 ? &l->commands[place - 1] : nullptr;
 }
 
 const struct client_history_read *client_history_find_read(const struct client_history *l,
                                                            const struct scenario *s, text_id name) {
     for (uint32_t i = 0; i < l->read_count; i++)
         if (is_same(s, l->reads[i].name, name)) return &l->reads[i];
-    return NULL;
+    return nullptr;
 }
 
 bool client_history_is_pending(const struct client_history *l, const struct scenario *s,
                                text_id name) {
     const struct client_history_read *read = client_history_find_read(l, s, name);
-    if (read != NULL) return read->state == CLIENT_HISTORY_READ_PENDING;
+    if (read != nullptr) return read->state == CLIENT_HISTORY_READ_PENDING;
     const struct client_history_command *command = client_history_command(l, s, name);
-    return command != NULL && !command->any.is_acknowledged && !command->is_refused &&
+    return command != nullptr && !command->any.is_acknowledged && !command->is_refused &&
            !command->has_error;
 }
 
 text_id client_history_name(const struct client_history *l, uint64_t operation) {
     const struct client_history_command *command = client_history_command_of(l, operation);
-    if (command != NULL) return command->name;
+    if (command != nullptr) return command->name;
     for (uint32_t i = 0; i < l->session_count; i++)
         if (l->sessions[i].command == operation) return l->sessions[i].name;
     for (uint32_t i = 0; i < l->read_count; i++)
@@ -146,19 +146,19 @@ uint64_t client_history_recorded(const char *text) {
     if (text[0] != 'c' || !isdigit((unsigned char)text[1])) return 0;
     unsigned long client = strtoul(text + 1, &end, 10);
     if (*end != '.' || client > UINT16_MAX) return 0;
-    return command_of((uint32_t)client, strtoull(end + 1, NULL, 10));
+    return command_of((uint32_t)client, strtoull(end + 1, nullptr, 10));
 }
 
 uint64_t client_history_operation(const struct client_history *l, const struct scenario *s,
                                   text_id name) {
     const struct client_history_command *command = client_history_command(l, s, name);
-    return command != NULL ? command->command : client_history_recorded(scenario_text(s, name));
+    return command != nullptr ? command->command : client_history_recorded(scenario_text(s, name));
 }
 
 bool client_history_has_name(const struct client_history *l, const struct scenario *s,
                              uint64_t operation, text_id name) {
     const struct client_history_command *command = client_history_command(l, s, name);
-    if (command != NULL) return is_request_of(command, operation);
+    if (command != nullptr) return is_request_of(command, operation);
     return operation == client_history_recorded(scenario_text(s, name));
 }
 
@@ -208,33 +208,33 @@ static const char *propose_in_session(struct client_history *l,
     if (command->session != session->index) return "the command belongs to another session";
     if (serial != 0 && serial != command->serial) return "the command has another serial number";
     if (command->serial != session->serial) return "a client repeats only its last command";
-    return NULL;
+    return nullptr;
 }
 
 static const char *propose_named(struct client_history *l, const struct scenario *s,
                                  const struct statement *statement, struct action *out) {
     struct client_history_command *command = find_command(l, s, statement->name);
     struct client_history_session *session = find_session(l, s, statement->value);
-    bool is_new = command == NULL;
+    bool is_new = command == nullptr;
     if (is_new) {
         if (l->command_count == CLIENT_HISTORY_COMMANDS_MAX) return too_many_commands;
         command = prepare_command(l, s, statement->name);
     }
     if (!is_new && command->session == 0) command->command += CLIENT_HISTORY_COMMANDS_MAX;
-    if (statement->value != 0 && session == NULL) return "the session was never opened";
+    if (statement->value != 0 && session == nullptr) return "the session was never opened";
     const char *problem =
-        session == NULL ? NULL : propose_in_session(l, session, command, is_new, statement->serial);
-    if (problem != NULL) return problem;
+        session == nullptr ? nullptr : propose_in_session(l, session, command, is_new, statement->serial);
+    if (problem != nullptr) return problem;
     if (is_new) add_command(l, s);
     out->u.request.command = command->command;
     out->u.request.session = command->session;
     out->u.request.serial = command->serial;
-    return NULL;
+    return nullptr;
 }
 
 uint64_t client_history_recorded_session(const struct client_history *l, const char *text) {
     uint64_t operation = client_history_recorded(text);
-    if (operation == 0) return strtoull(text, NULL, 10);
+    if (operation == 0) return strtoull(text, nullptr, 10);
     for (uint32_t i = 0; i < l->opened_count; i++)
         if (l->opened[i].operation == operation) return l->opened[i].index;
     return 0;
@@ -249,26 +249,26 @@ const char *client_history_propose(struct client_history *l, const struct scenar
     if (statement->value != 0 && out->u.request.session == 0) return "the session is not open yet";
     out->u.request.serial = statement->serial;
     if (!is_in_order(l, out)) return "a client repeats only its last command, in its session";
-    if (!l->follows_recorded || find_command(l, s, statement->name) != NULL) return NULL;
+    if (!l->follows_recorded || find_command(l, s, statement->name) != nullptr) return nullptr;
     if (l->command_count == CLIENT_HISTORY_COMMANDS_MAX) return too_many_commands;
     prepare_command(l, s, statement->name);
     add_command(l, s);
-    return NULL;
+    return nullptr;
 }
 
 const char *client_history_open(struct client_history *l, const struct scenario *s,
                                 const struct statement *statement, struct action *out) {
     out->u.request.command = client_history_recorded(scenario_text(s, statement->value));
-    if (out->u.request.command != 0) return NULL;
+    if (out->u.request.command != 0) return nullptr;
     struct client_history_session *session = find_session(l, s, statement->value);
-    if (session == NULL) {
+    if (session == nullptr) {
         if (l->session_count == CLIENT_HISTORY_SESSIONS_MAX) return "there are at most 16 sessions";
         session = &l->sessions[l->session_count++];
         *session = (struct client_history_session){.name = statement->value};
         session->command = command_of(client_of_session(l, session), 1);
     }
     out->u.request.command = session->command;
-    return NULL;
+    return nullptr;
 }
 
 /* The checks follow the reads of as many clients as there are; each has one pending read. */
@@ -277,23 +277,23 @@ const char *client_history_read(struct client_history *l, const struct scenario 
     /* It is above the numbers of all other operations, and fits the id of a hosted request. */
     const uint64_t first = (uint64_t)1 << 31;
     out->u.request.command = client_history_recorded(scenario_text(s, statement->value));
-    if (out->u.request.command != 0) return NULL;
+    if (out->u.request.command != 0) return nullptr;
     if (l->read_count == CLIENT_HISTORY_READS_MAX) return "there are too many named reads";
     uint32_t client = l->read_count % (CONFIG_CLIENTS_MAX + 1);
     struct client_history_read *read = &l->reads[l->read_count++];
     *read = (struct client_history_read){.name = statement->value,
                                          .handle = command_of(client, first + l->read_count)};
     out->u.request.command = read->handle;
-    return NULL;
+    return nullptr;
 }
 
 const char *client_history_read_again(const struct client_history *l, const struct scenario *s,
                                       const struct statement *statement, struct action *out) {
     const struct client_history_read *read = client_history_find_read(l, s, statement->value);
-    if (read == NULL || read->state != CLIENT_HISTORY_READ_PENDING)
+    if (read == nullptr || read->state != CLIENT_HISTORY_READ_PENDING)
         return "no read of that name is pending";
     out->u.request.command = read->handle;
-    return NULL;
+    return nullptr;
 }
 
 /* There is room: a start has fewer entries than there may be commands. */
@@ -302,7 +302,7 @@ uint64_t client_history_begin_with(struct client_history *l, const struct scenar
     uint64_t recorded = client_history_recorded(scenario_text(s, entry->name));
     if (recorded != 0 && !l->follows_recorded) return recorded;
     struct client_history_command *command = find_command(l, s, entry->name);
-    if (command != NULL) return command->command;
+    if (command != nullptr) return command->command;
     command = prepare_command(l, s, entry->name);
     command->proposals = 1;
     command->term = entry->term;
@@ -316,14 +316,14 @@ uint64_t client_history_begin_with(struct client_history *l, const struct scenar
 static struct client_history_read *read_of_handle(struct client_history *l, uint64_t handle) {
     for (uint32_t i = 0; i < l->read_count; i++)
         if (l->reads[i].handle == handle) return &l->reads[i];
-    return NULL;
+    return nullptr;
 }
 
 /* A retry in a session is the same command, which is executed only once, but it needs a reply of its own. */
 static void note_proposal(struct client_history *l, const struct cluster *c, const struct action *a,
                           bool is_refused) {
     struct client_history_command *command = command_of_number(l, a->u.request.command);
-    if (command == NULL) return;
+    if (command == nullptr) return;
     if (a->u.request.session != 0) {
         command->counted.is_acknowledged = false;
     } else if (command->counted.is_applied || command->counted.is_acknowledged) {
@@ -353,8 +353,8 @@ void client_history_note_request(struct client_history *l, const struct cluster 
     bool is_refused = record_is_refusal(&c->record);
     if (a->type == ACTION_PROPOSE) note_proposal(l, c, a, is_refused);
     struct client_history_read *read =
-        a->type == ACTION_READ ? read_of_handle(l, a->u.request.command) : NULL;
-    if (read != NULL) read->is_requested = true;
+        a->type == ACTION_READ ? read_of_handle(l, a->u.request.command) : nullptr;
+    if (read != nullptr) read->is_requested = true;
     const struct client_history_request request = {c->record.number, is_refused};
     if (a->type == ACTION_RECONFIGURE) l->change = request;
     if (a->type == ACTION_TRANSFER) l->transfer = request;
@@ -368,7 +368,7 @@ static void note_appended(struct client_history *l, const struct cluster *c, nod
     for (uint64_t index = from; index <= v->last && index > v->snapshot.index; index++) {
         struct node_entry entry = c->impl->entry(cluster_node(c, id), index);
         struct client_history_command *command = command_of_number(l, entry.command);
-        if (entry.type != NODE_COMMAND || command == NULL) continue;
+        if (entry.type != NODE_COMMAND || command == nullptr) continue;
         command->term = entry.term;
         command->index = index;
         command->is_lost = index <= l->applied;
@@ -401,7 +401,7 @@ static void note_replaced(struct client_history *l, const struct cluster *c, nod
 
 static void note_late_refusal(struct client_history *l, const struct refusal *refusal) {
     struct client_history_command *command = command_of_number(l, refusal->operation);
-    bool is_last = command != NULL && command->command == refusal->operation;
+    bool is_last = command != nullptr && command->command == refusal->operation;
     if (!is_last || !refusal->is_late) return;
     l->replies++;
     command->has_error = true;
@@ -466,7 +466,7 @@ static void note_answer(struct client_history *l, const struct fact *fact) {
     uint64_t number = fact->u.applied.entry.command;
     if (fact->u.applied.entry.type == NODE_SESSION) note_opened(l, number, fact->u.applied.index);
     struct client_history_command *command = command_of_number(l, number);
-    if (command != NULL) {
+    if (command != nullptr) {
         l->replies++;
         add_to_fate(&command->any, fact);
         if (number >= command->first_counted) add_to_fate(&command->counted, fact);
@@ -481,7 +481,7 @@ bool client_history_has_ended(const struct client_history *l, uint64_t read) {
 
 static void note_served(struct client_history *l, const struct fact *fact) {
     struct client_history_read *read = read_of_handle(l, fact->u.read.handle);
-    if (read == NULL) return;
+    if (read == nullptr) return;
     read->state = CLIENT_HISTORY_READ_SERVED;
     read->index = fact->u.read.index;
 }
@@ -492,7 +492,7 @@ static void note_ended_reads(struct client_history *l, const struct node_effects
         if (client_of(handle) <= CONFIG_CLIENTS_MAX && l->ended_reads[client_of(handle)] < handle)
             l->ended_reads[client_of(handle)] = handle;
         struct client_history_read *read = read_of_handle(l, handle);
-        if (read != NULL && !effects->reads[i].is_served) read->state = CLIENT_HISTORY_READ_REFUSED;
+        if (read != nullptr && !effects->reads[i].is_served) read->state = CLIENT_HISTORY_READ_REFUSED;
     }
 }
 
@@ -506,9 +506,9 @@ void client_history_observe(struct client_history *l, const struct cluster *c) {
         if (fact->type == FACT_ANSWER) note_answer(l, fact);
         if (fact->type == FACT_SERVE) note_served(l, fact);
     }
-    if (record->effects != NULL) note_replaced(l, c, record->node);
+    if (record->effects != nullptr) note_replaced(l, c, record->node);
     if (record->has_answers) note_ended_reads(l, record->effects);
     if (c->reports.refused_step != 0) note_late_refusal_of_operator(l, c->reports.refused_step);
-    node_id lost = record->effects != NULL ? record->effects->lost_peer : 0;
+    node_id lost = record->effects != nullptr ? record->effects->lost_peer : 0;
     if (lost != 0) l->lost_disks |= node_bit(lost);
 }

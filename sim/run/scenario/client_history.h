@@ -87,7 +87,7 @@ struct client_history {
 
 void client_history_begin(struct client_history *l, const struct scenario *s);
 
-/* The request that a statement makes, to be asked of its node. NULL, or why that cannot be asked: a
+/* The request that a statement makes, to be asked of its node. nullptr, or why that cannot be asked: a
  * literal. */
 const char *client_history_propose(struct client_history *l, const struct scenario *s,
                                    const struct statement *statement, struct action *out);
@@ -110,13 +110,13 @@ void client_history_observe(struct client_history *l, const struct cluster *c);
 /* Undoes the last time that the command has started over, and all earlier ones. */
 void client_history_count_all(struct client_history *l, const struct scenario *s, text_id name);
 
-/* Names are compared as texts. NULL: nobody has used that name. */
+/* Names are compared as texts. nullptr: nobody has used that name. */
 const struct client_history_command *client_history_command(const struct client_history *l,
                                                             const struct scenario *s, text_id name);
 const struct client_history_read *client_history_find_read(const struct client_history *l,
                                                            const struct scenario *s, text_id name);
 
-/* Returns the command of which the operation is any proposal, or NULL. */
+/* Returns the command of which the operation is any proposal, or nullptr. */
 const struct client_history_command *client_history_command_of(const struct client_history *l,
                                                                uint64_t operation);
 

@@ -165,7 +165,7 @@ static void note_fact(struct commenter *n, const struct cluster *c, const struct
 /* Several stalls with places may wait at once. Returns 1 + the position of the statement; 0: there is none. */
 static size_t find_stall(const struct commenter *n, const struct fact *f) {
     const char *reached = stall_place_in(f->u.text);
-    for (size_t i = n->statement + 1; reached != NULL && i > 0; i--) {
+    for (size_t i = n->statement + 1; reached != nullptr && i > 0; i--) {
         const struct statement *s = &n->scenario->statements[i - 1];
         if (s->form != FORM_STALL || s->node != f->node || s->name == 0) continue;
         const char *place = scenario_text(n->scenario, s->name);
@@ -182,7 +182,7 @@ static void note_stall(struct commenter *n, const struct performed *p) {
         const size_t stall = f->type == FACT_LOG ? find_stall(n, f) : 0;
         if (stall == 0) continue;
         const char *place = performed_text_delay(f->u.text);
-        if (place == NULL) continue;
+        if (place == nullptr) continue;
         char words[2 * COMMENTER_NOTE_SIZE];
         struct text t = text_begin(words, sizeof words);
         if (place != f->u.text) text_add(&t, "delays a task");
@@ -215,7 +215,7 @@ static void comment_timer(struct commenter *n, const struct cluster *c, const st
 static void extend_span(struct commenter *n, const struct cluster *c, const struct performed *p) {
     struct step_span *span = &n->spans[n->statement];
     span->last = c->steps;
-    if (p->fact_count > 0 && c->record.effects != NULL) span->last_node = c->record.node;
+    if (p->fact_count > 0 && c->record.effects != nullptr) span->last_node = c->record.node;
     for (const struct fact *fact = p->facts; fact < p->facts + p->fact_count; fact++)
         if (c->steps == span->before && (fact->type == FACT_CRASH || fact->type == FACT_START))
             span->interrupted |= node_bit(fact->node);
@@ -234,11 +234,11 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     if (!n->has_action || commented_statement(n, c) != n->statement) {
         write_notes(n);
         n->statement = commented_statement(n, c);
-        if (n->spans != NULL) n->spans[n->statement].before = n->steps;
+        if (n->spans != nullptr) n->spans[n->statement].before = n->steps;
     }
     n->has_action = true;
     n->steps = c->steps;
-    if (n->spans != NULL) extend_span(n, c, p);
+    if (n->spans != nullptr) extend_span(n, c, p);
     const node_set was_delayed = n->delayed;
     note_stall(n, p);
     if (c->is_liveness_phase) return; /* The statement `liveness` says it all. */
@@ -277,7 +277,7 @@ static bool is_of_later_statement(const struct commenter *n, size_t position,
 
 /* The last statement has the violation, unless the run has continued to its harm. */
 static size_t find_failing(const struct commenter *n, const struct violation *v) {
-    for (size_t i = 0; v->harm.kind != HARM_NONE && n->spans != NULL && i < n->statement; i++)
+    for (size_t i = 0; v->harm.kind != HARM_NONE && n->spans != nullptr && i < n->statement; i++)
         if (v->step <= n->spans[i].last) return i;
     return n->statement;
 }
@@ -306,7 +306,7 @@ void commenter_cite(struct commenter *n, const struct violation *v) {
     char words[COMMENT_SIZE];
     if (!n->has_action || !v->is_found) return;
     write_notes(n);
-    for (size_t i = 0; n->spans != NULL && i <= n->statement; i++) {
+    for (size_t i = 0; n->spans != nullptr && i <= n->statement; i++) {
         struct text t = text_begin(words, sizeof words);
         add_cited_steps(n, i, v, &t);
         extend_comment(n, i, words);

@@ -32,7 +32,7 @@ struct commenter {
     } notes[COMMENTER_NOTES_MAX];
     size_t stalls[NODE_MAX + 1]; /* The node's last `stall` without that line, plus 1; 0: none. */
     node_set delayed;            /* The nodes that have logged that line, until the delay ends. */
-    /* By statement; NULL: there was no memory. */
+    /* By statement; nullptr: there was no memory. */
     struct step_span {
         uint64_t before, last; /* It has the steps above `before`, up to `last`. */
         node_set interrupted;  /* The nodes that crash or start in it before any step. */

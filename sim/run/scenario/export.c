@@ -220,7 +220,7 @@ static void record(struct observer *self, const struct cluster *c, const struct 
         if (cluster_has_fired_overdue(c, fact->node)) note_overdue(r->scenario, fact->node, s);
     }
     if (s->form == FORM_PROPOSE && s->value != 0) name_session(r, p->action, s);
-    if (p->packet != NULL) name_packet(c, p, s);
+    if (p->packet != nullptr) name_packet(c, p, s);
 }
 
 void recorder_begin(struct recorder *r, struct scenario *out, const char *title, const char *node,
@@ -236,7 +236,7 @@ void recorder_begin(struct recorder *r, struct scenario *out, const char *title,
     add_spares(out, config);
     if (strcmp(node, "raft") != 0) add_line(out, "node %s", node);
     add_line(out, "mode manual");
-    const bool is_server = strstr(node, SERVER_SUFFIX) != NULL;
+    const bool is_server = strstr(node, SERVER_SUFFIX) != nullptr;
     add_settings(out, config, is_server);
     if (is_server && config->links != LINKS_TCP) add_line(out, "set links datagrams");
     add_line(out, "%s", "");
@@ -410,7 +410,7 @@ static void add_host_settings(struct recorder *r, const struct cluster *c) {
 
 bool recorder_ends_in_crash(const struct cluster *c) {
     const struct step_record *step = &c->record;
-    return step->effects != NULL && !c->processes[step->node].is_alive;
+    return step->effects != nullptr && !c->processes[step->node].is_alive;
 }
 
 static bool is_tear(const struct statement *s) {
@@ -450,7 +450,7 @@ void recorder_end(struct recorder *r, const struct cluster *c, int check) {
 void recorder_end_by_death(struct recorder *r, const struct cluster *c) {
     const struct performed last = {
         .action = &c->action.unfinished,
-        .packet = c->action.unfinished.slot != 0 ? &c->action.packet.packet : NULL};
+        .packet = c->action.unfinished.slot != 0 ? &c->action.packet.packet : nullptr};
     if (last.action->type != ACTION_TYPE_COUNT) {
         /* The probe that follows a crash within the step may have died of what that crash left. */
         struct action planned[ACTION_PLANNED_CRASH_MAX];

@@ -49,7 +49,7 @@ static void add_path(struct listing *l, const char *path) {
     l->identities = shortage_realloc(l->identities, count * sizeof own, purpose);
     list->paths = (char **)shortage_realloc((void *)list->paths, count * sizeof path, purpose);
     l->identities[count - 1] = own;
-    list->paths[count - 1] = memcpy(shortage_realloc(NULL, size, purpose), path, size);
+    list->paths[count - 1] = memcpy(shortage_realloc(nullptr, size, purpose), path, size);
 }
 
 static int compare_names(const FTSENT **a, const FTSENT **b) {
@@ -69,9 +69,9 @@ static bool add_directory(struct listing *l, const char *directory) {
     while (length > 1 && directory[length - 1] == '/') length--;
     snprintf(root, sizeof root, "%.*s", (int)length, directory);
     /* It follows links, except to a directory that it is already in. */
-    FTS *walk = fts_open((char *[]){root, NULL}, FTS_LOGICAL, compare_names);
-    if (walk == NULL) return os_fail("%s", directory);
-    for (FTSENT *entry; (errno = 0, entry = fts_read(walk)) != NULL;) {
+    FTS *walk = fts_open((char *[]){root, nullptr}, FTS_LOGICAL, compare_names);
+    if (walk == nullptr) return os_fail("%s", directory);
+    for (FTSENT *entry; (errno = 0, entry = fts_read(walk)) != nullptr;) {
         if (entry->fts_level > 0 && entry->fts_name[0] == '.') {
             fts_set(walk, entry, FTS_SKIP);
         } else if (is_listed(entry)) {

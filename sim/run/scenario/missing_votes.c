@@ -13,11 +13,11 @@ struct obstacle {
     char text[128]; /* "": the node has granted its vote, or nothing is known. */
 };
 
-/* Returns the fault that keeps the node out of any election, or NULL. */
+/* Returns the fault that keeps the node out of any election, or nullptr. */
 static const char *fault_of(const struct cluster *c, node_id id) {
     if (!c->processes[id].is_alive) return "down";
     if (c->processes[id].resume_us > c->clock_us) return "paused";
-    return c->processes[id].hung_us > c->clock_us ? "stalled by a disk that hangs" : NULL;
+    return c->processes[id].hung_us > c->clock_us ? "stalled by a disk that hangs" : nullptr;
 }
 
 /* Raft 5.4.1. */
@@ -45,7 +45,7 @@ static struct obstacle obstacle_of(const struct cluster *c, node_id id, node_id 
     struct obstacle o;
     struct text t = text_begin(o.text, sizeof o.text);
     const node_id named = leader_named_by(c, id).id;
-    if (fault_of(c, id) != NULL) text_add(&t, "%s", fault_of(c, id));
+    if (fault_of(c, id) != nullptr) text_add(&t, "%s", fault_of(c, id));
     else if (network_is_cut(&c->network, candidate, id) ||
              network_is_cut(&c->network, id, candidate))
         text_add(&t, "cut off from n%u", candidate);
@@ -62,8 +62,8 @@ static node_set voters_of(const struct cluster *c, node_id candidate) {
 
 void missing_votes_add(struct text *t, const struct cluster *c, node_id candidate) {
     const char *fault = fault_of(c, candidate);
-    if (fault != NULL || !node_set_has(voters_of(c, candidate), candidate)) {
-        text_add(t, "; n%u is %s", candidate, fault != NULL ? fault : "not a voter");
+    if (fault != nullptr || !node_set_has(voters_of(c, candidate), candidate)) {
+        text_add(t, "; n%u is %s", candidate, fault != nullptr ? fault : "not a voter");
         return;
     }
     for (node_set left = voters_of(c, candidate) & ~node_bit(candidate); left != 0;) {

@@ -23,7 +23,7 @@ static void note_timer(struct played_timers *t, const struct cluster *c, bool is
     const struct node_view *after = cluster_view(c, r->node);
     bool is_new = r->event == NODE_TIMEOUT || r->cause.now_us != t->handled_us;
     if (is_new) *t = (struct played_timers){.handled = t->waiting, .handled_us = r->cause.now_us};
-    if (t->handled == NULL) return;
+    if (t->handled == nullptr) return;
     if (c->processes[r->node].is_alive)
         t->handled->is_blocked = c->disks[r->node].pending > 0 && cluster_backlog(c, r->node) > 0;
     if (!is_idle) t->handled->is_idle = false;
@@ -33,11 +33,11 @@ static void note_timer(struct played_timers *t, const struct cluster *c, bool is
 
 void played_observe(struct played_log *log, const struct cluster *c) {
     const struct step_record *r = &c->record;
-    if (log->statement == NULL || c->steps == log->steps) return;
+    if (log->statement == nullptr || c->steps == log->steps) return;
     if (!c->processes[r->node].is_alive) log->statement->has_crashed = true;
     if (c->is_manual && cluster_has_fired_overdue(c, r->node))
         log->statement->overdue |= node_bit(r->node);
-    if (r->effects == NULL) return;
+    if (r->effects == nullptr) return;
     bool is_idle = c->idle_steps > log->idle_steps;
     log->steps = c->steps;
     log->idle_steps = c->idle_steps;

@@ -27,7 +27,7 @@ struct played {
 
 /* A node that is blocked handles a timer in the steps of later statements. It begins as all zeros. */
 struct played_log {
-    struct played *statement; /* The present one; NULL: nothing is recorded. */
+    struct played *statement; /* The present one; nullptr: nothing is recorded. */
     uint64_t steps, idle_steps;
     struct played_timers {
         struct played *waiting, *handled;

@@ -21,17 +21,17 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->setup = setup_read(scenario, options->seed);
     struct cluster_config *config = &p->setup.settings.config;
     if (options->observe != OBSERVE_ALL) config->observe = options->observe;
-    if (options->ignored != NULL) ignored_join(&config->ignored, options->ignored);
+    if (options->ignored != nullptr) ignored_join(&config->ignored, options->ignored);
     p->written_us = config->election_us_min;
     needs_scale(simulator->cluster->impl, config);
     p->result = out;
     /* A scenario with assumptions was written for another node, and ends where this one differs. */
-    bool is_foreign = scenario_find(scenario, FORM_ASSUMES) != NULL;
+    bool is_foreign = scenario_find(scenario, FORM_ASSUMES) != nullptr;
     p->enforced = options->enforced | (is_foreign ? guarantee_bit(GUARANTEE_ORDERED_LINKS) : 0);
     p->is_reproducer = scenario_is_reproducer(scenario);
     p->is_regression_test = scenario_is_regression_test(scenario);
     p->is_portable =
-        scenario_find(scenario, FORM_SETUP) != NULL || scenario_find(scenario, FORM_FOUND) != NULL;
+        scenario_find(scenario, FORM_SETUP) != nullptr || scenario_find(scenario, FORM_FOUND) != nullptr;
     p->is_varied = options->is_varied || variation_is_wanted(scenario, options->seed);
     if (p->is_varied) variation_reseed(simulator->cluster->impl, options->seed, config);
     p->has_ended = p->has_totals = false;
@@ -47,7 +47,7 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->list.line = (struct list_line){0};
     p->waits.has_begun = false;
     p->waits.line_count = 0;
-    p->after_step = NULL;
+    p->after_step = nullptr;
     memset(p->kv_buckets, 0, sizeof p->kv_buckets);
     client_history_begin(&p->history, scenario);
     liveness_script_begin(&p->liveness, simulator->cluster);
@@ -78,7 +78,7 @@ void player_name(struct player *p, uint64_t operation, text_id name) {
 static const char *name_of(const void *player, uint64_t operation) {
     const struct player *p = player;
     text_id name = client_history_name(&p->history, operation);
-    return name == 0 ? NULL : scenario_text(p->scenario, name);
+    return name == 0 ? nullptr : scenario_text(p->scenario, name);
 }
 
 struct operation_names player_operation_names(const struct player *p) {
@@ -98,14 +98,14 @@ void player_observe(struct player *p) {
     client_history_observe(&p->history, c);
     played_observe(&p->log, c);
     player_observe_symptom(p);
-    if (p->simulator->heartbeat != NULL)
+    if (p->simulator->heartbeat != nullptr)
         atomic_fetch_add_explicit(p->simulator->heartbeat, 1, memory_order_relaxed);
     uint64_t events_max = p->options->events_max == 0 ? PLAY_EVENTS_MAX : p->options->events_max;
     const _Atomic uint64_t *outer_max = p->simulator->events_max;
-    if (outer_max != NULL && *outer_max < events_max) events_max = *outer_max;
-    p->has_ended = checks_violation(p->simulator->checks) != NULL ||
-                   checks_undecided(p->simulator->checks) != NULL || c->events >= events_max;
-    if (p->after_step != NULL && !p->has_ended) p->after_step(p);
+    if (outer_max != nullptr && *outer_max < events_max) events_max = *outer_max;
+    p->has_ended = checks_violation(p->simulator->checks) != nullptr ||
+                   checks_undecided(p->simulator->checks) != nullptr || c->events >= events_max;
+    if (p->after_step != nullptr && !p->has_ended) p->after_step(p);
 }
 
 guarantee_set player_broken_by(const struct player *p, const struct action *a) {

@@ -40,15 +40,15 @@ struct play_options {
     uint32_t awaited; /* Lenient: 1 + the only check that ends the run; 0: any check ends it. If not
                        * lenient, the line `expect violation` names that check. */
     /* By statement, all 0 at first. Packets are then found by their origin, if it is still in flight.
-     * NULL: they are found by their number. */
+     * nullptr: they are found by their number. */
     struct played *played;
     uint64_t events_max; /* The run ends undecided after so many events; 0: PLAY_EVENTS_MAX. */
     uint32_t observe;    /* Replaces the setting `observe`, unless it is OBSERVE_ALL. */
-    const struct ignored *ignored; /* In addition to the lines `ignore`; may be NULL. */
+    const struct ignored *ignored; /* In addition to the lines `ignore`; may be nullptr. */
     guarantee_set enforced; /* A statement whose one action breaks one of these is not enabled. */
     bool checks_requests;   /* GUARANTEES_OF_REQUESTS can be broken, too. */
     bool is_varied; /* The seed varies the scenario as if it were a kept test (variation.h). */
-    /* Measures the heap of this process; NULL: it cannot, or an observer also allocates. */
+    /* Measures the heap of this process; nullptr: it cannot, or an observer also allocates. */
     uint64_t (*allocated_bytes)(void);
 };
 enum { PLAY_EVENTS_MAX = 100 * 1000 * 1000 };
@@ -96,7 +96,7 @@ struct player {
     uint32_t kv_buckets[SCENARIO_BUCKETS]; /* The newest one in each. */
     struct list_memory list;
     struct empty_waits waits;
-    void (*after_step)(struct player *p); /* player_observe() ends with it, unless it is NULL. */
+    void (*after_step)(struct player *p); /* player_observe() ends with it, unless it is nullptr. */
     guarantee_set enforced;
     bool is_varied; /* See variation.h. */
     bool is_reproducer, is_regression_test;

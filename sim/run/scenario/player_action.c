@@ -32,18 +32,18 @@ static void set_links(const struct statement *s, struct action *a) {
 static const char *set_sync(const struct player *p, const struct statement *s, struct action *a) {
     uint32_t pending = p->simulator->cluster->disks[a->node].pending;
     a->u.count = s->count == 0 ? pending : (uint32_t)s->count;
-    return pending == 0 || s->count > pending ? player_status_texts[ACTION_TOO_FEW_WRITES] : NULL;
+    return pending == 0 || s->count > pending ? player_status_texts[ACTION_TOO_FEW_WRITES] : nullptr;
 }
 
 static const char *set_packet(struct player *p, const struct statement *s, struct action *a) {
     const struct cluster *c = p->simulator->cluster;
     struct packet_name name = {a->source, a->node, s->word, s->nth == 0 ? 1 : s->nth};
-    bool is_noted = p->options->played != NULL;
+    bool is_noted = p->options->played != nullptr;
     if (is_noted && s->origin.line != 0) a->slot = origin_find(p, &name, s->origin);
     if (a->slot == 0) a->slot = packet_find(c, &name);
     if (a->slot == 0) return player_status_texts[ACTION_NO_PACKET];
     if (is_noted) origin_note(p, &name, &c->network.packets[a->slot]);
-    return NULL;
+    return nullptr;
 }
 
 /* A node has one timer: a leader that for heartbeats, all others that for elections. */
@@ -53,9 +53,9 @@ static const char *check_timer(const struct player *p, enum form form, node_id i
     bool is_heartbeat = node_facts(impl)->has_own_timers ? process->view.role == NODE_LEADER
                                                          : process->timer == NODE_TIMER_HEARTBEAT;
     if (!process->is_alive) return player_status_texts[ACTION_NODE_DOWN];
-    if (cluster_reported_level(p->simulator->cluster) < LEVEL_ROLE) return NULL;
-    if (form == FORM_HEARTBEAT) return is_heartbeat ? NULL : "it does not lead";
-    return is_heartbeat ? "it leads, and has no election timer" : NULL;
+    if (cluster_reported_level(p->simulator->cluster) < LEVEL_ROLE) return nullptr;
+    if (form == FORM_HEARTBEAT) return is_heartbeat ? nullptr : "it does not lead";
+    return is_heartbeat ? "it leads, and has no election timer" : nullptr;
 }
 
 static void set_corruption(const struct statement *s, struct action *a) {
@@ -81,61 +81,61 @@ static const char *set_request(struct player *p, const struct statement *s, stru
     return client_history_read_again(&p->history, p->scenario, s, a);
 }
 
-/* Returns NULL, or why the state does not allow the action. */
+/* Returns nullptr, or why the state does not allow the action. */
 static const char *set_operand(struct player *p, const struct statement *s, struct action *a) {
     if (s->form == FORM_TIMEOUT || s->form == FORM_HEARTBEAT)
         return check_timer(p, s->form, a->node);
     if (s->form == FORM_SYNC) return set_sync(p, s, a);
     if (s->form == FORM_SHUFFLE && s->seed > UINT32_MAX) return "the seed must be below 2^32";
     switch (action_table[a->type].operand) {
-    case OPERAND_NONE: return NULL;
+    case OPERAND_NONE: return nullptr;
     case OPERAND_PACKET: return set_packet(p, s, a);
-    case OPERAND_NTH: a->nth = s->nth; return NULL;
-    case OPERAND_COUNT: a->u.count = (uint32_t)s->count; return NULL;
+    case OPERAND_NTH: a->nth = s->nth; return nullptr;
+    case OPERAND_COUNT: a->u.count = (uint32_t)s->count; return nullptr;
     case OPERAND_UNTIL:
         a->u.until_us = s->time_us == 0 ? UINT64_MAX : player_us(p, s->time_us);
         a->u.stops_machine = s->has_option;
         a->nth = s->nth;
-        return NULL;
+        return nullptr;
     case OPERAND_REQUEST: return set_request(p, s, a);
-    case OPERAND_KV: a->u.kv = kv_statement_request(p->scenario, s); return NULL;
+    case OPERAND_KV: a->u.kv = kv_statement_request(p->scenario, s); return nullptr;
     case OPERAND_MEMBERS:
         a->u.wanted.voters = s->set;
         a->u.wanted.learners = s->other;
         a->u.wanted.is_joint = s->has_option;
-        return NULL;
-    case OPERAND_KEPT: a->u.crash.kept = count_kept(p->simulator->cluster, s); return NULL;
+        return nullptr;
+    case OPERAND_KEPT: a->u.crash.kept = count_kept(p->simulator->cluster, s); return nullptr;
     case OPERAND_POINT:
         a->u.crash.point = (enum crash_point)s->word;
         a->nth = s->nth == 0 ? 1 : s->nth;
         a->u.crash.kept = count_kept(p->simulator->cluster, s);
-        return NULL;
+        return nullptr;
     case OPERAND_RATE:
         a->u.slow = s->form == FORM_CLOCK_FAST ? -(int32_t)s->per_mille : (int32_t)s->per_mille;
-        return NULL;
-    case OPERAND_JUMP: a->u.jump_us = player_us(p, s->time_us); return NULL;
+        return nullptr;
+    case OPERAND_JUMP: a->u.jump_us = player_us(p, s->time_us); return nullptr;
     case OPERAND_STALL:
         a->u.stall_us = player_us(p, s->time_us);
-        a->u.place = s->name != 0 ? scenario_text(p->scenario, s->name) : NULL;
-        if (a->u.place != NULL && strlen(a->u.place) >= STALL_PLACE_SIZE)
+        a->u.place = s->name != 0 ? scenario_text(p->scenario, s->name) : nullptr;
+        if (a->u.place != nullptr && strlen(a->u.place) >= STALL_PLACE_SIZE)
             return "the place is too long";
         a->nth = s->nth == 0 ? 1 : s->nth;
-        return NULL;
+        return nullptr;
     case OPERAND_SILENCE:
         a->nth = s->nth == 0 ? 1 : s->nth;
         a->u.silence_us = player_us(p, s->time_us);
-        return NULL;
+        return nullptr;
     case OPERAND_WALL:
         a->u.wall_us = (int64_t)player_us(p, s->time_us) * (s->form == FORM_WALL_BACK ? -1 : 1);
-        return NULL;
+        return nullptr;
     case OPERAND_STORE:
         a->u.store = (struct directory_crash){.undone = (uint32_t)s->count,
                                               .seed = (uint16_t)s->nth,
                                               .is_power_loss = s->form == FORM_STORE_POWER_LOSS,
                                               .is_short = s->has_option};
-        return NULL;
-    case OPERAND_LINKS: set_links(s, a); return NULL;
-    case OPERAND_CORRUPTION: set_corruption(s, a); return NULL;
+        return nullptr;
+    case OPERAND_LINKS: set_links(s, a); return nullptr;
+    case OPERAND_CORRUPTION: set_corruption(s, a); return nullptr;
     case OPERAND_TEAR:
         a->nth = s->nth;
         a->u.tear.sector = s->sector < UINT32_MAX ? (uint32_t)s->sector : UINT32_MAX;
@@ -143,15 +143,15 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
                          : s->form == FORM_TEAR_KILL ? FILES_TEAR_KILL
                          : s->has_option             ? FILES_TEAR_GARBAGE
                                                      : FILES_TEAR_OLD;
-        return NULL;
-    case OPERAND_OPTION: a->u.option = (enum node_option)s->word; return NULL;
+        return nullptr;
+    case OPERAND_OPTION: a->u.option = (enum node_option)s->word; return nullptr;
     case OPERAND_INTERRUPT:
         a->nth = s->nth;
         a->u.is_power_loss = s->form == FORM_POWER_LOSS;
-        return NULL;
+        return nullptr;
     }
     assert(false);
-    return NULL;
+    return nullptr;
 }
 
 /* The node that is asked for a configuration: the leader, unless the statement names one. */
@@ -168,7 +168,7 @@ static const char *do_action(struct player *p, const struct statement *s) {
         if (a.node == 0) return no_leader;
     }
     const char *problem = set_operand(p, s, &a);
-    if (problem != NULL) return problem;
+    if (problem != nullptr) return problem;
     if (player_broken_by(p, &a) & p->enforced)
         return a.type == ACTION_DELIVER ? "with links=tcp packets arrive in order" : is_ruled_out;
     if (s->form == FORM_PROPOSE || s->form == FORM_READ)
@@ -186,7 +186,7 @@ static const char *do_each(struct player *p, const struct statement *s) {
         if (p->has_ended) break;
         one.node = id;
         const char *own = do_action(p, &one);
-        if (problem != NULL) problem = own;
+        if (problem != nullptr) problem = own;
     }
     return problem;
 }
@@ -219,7 +219,7 @@ static const char *do_all(struct player *p, const struct statement *s) {
     if (packet_find(p->simulator->cluster, &name) == 0)
         return player_status_texts[ACTION_NO_PACKET];
     player_do_packets(p, grammar_table[s->form].action, &name);
-    return NULL;
+    return nullptr;
 }
 
 static const char *hold_back(struct player *p, const struct statement *s) {
@@ -227,7 +227,7 @@ static const char *hold_back(struct player *p, const struct statement *s) {
     struct packet_name name = {s->source, s->node, 0, 1};
     if (packet_find(c, &name) == 0) return player_status_texts[ACTION_NO_PACKET];
     p->held[name.source][name.target] = network_newest(&c->network);
-    return NULL;
+    return nullptr;
 }
 
 static const char *plan_fault(struct player *p, const struct statement *s) {
@@ -246,7 +246,7 @@ static const char *do_links(struct player *p, const struct statement *s) {
     a.u.links.side = node_bit(s->form == FORM_ISOLATE ? node : source);
     a.u.links.other = s->form == FORM_ISOLATE ? others : node_bit(node);
     player_act(p, &a);
-    return NULL;
+    return nullptr;
 }
 
 static uint32_t latency_us(const struct player *p, uint64_t written_us) {
@@ -268,14 +268,14 @@ static const char *do_quality(struct player *p, const struct statement *s) {
     if (p->simulator->cluster->is_manual) return "it needs 'mode timed'";
     if (s->form == FORM_LOSS || s->form == FORM_LATENCY) {
         set_quality(p, s, all, all);
-        return NULL;
+        return nullptr;
     }
     if (s->set == 0 || s->other == 0 || node_set_count(s->set | s->other) == 1)
         return "there is no such link";
     set_quality(p, s, s->set, s->other);
     if (s->form == FORM_LOSS_BOTH_WAYS || s->form == FORM_LATENCY_BOTH_WAYS)
         set_quality(p, s, s->other, s->set);
-    return NULL;
+    return nullptr;
 }
 
 /* Only the statement restores the quality of links, because random faults heal their partitions, too. */
@@ -302,7 +302,7 @@ static const char *do_member(struct player *p, const struct statement *s) {
     a.u.wanted.voters = is_voter ? m.voters | one : m.voters & ~one;
     a.u.wanted.learners = s->form == FORM_ADD_LEARNER ? m.learners | one : m.learners & ~one;
     player_act(p, &a);
-    return NULL;
+    return nullptr;
 }
 
 /* ---- the liveness phase, before it begins ---- */
@@ -314,7 +314,7 @@ static const char *place_outside(struct player *p, const struct statement *s) {
     p->liveness.places[id] = s->form == FORM_OUTSIDE_LINKED ? OUTSIDE_LINKED
                              : s->form == FORM_OUTSIDE_HUNG ? OUTSIDE_HUNG
                                                             : OUTSIDE_CUT_OFF;
-    return NULL;
+    return nullptr;
 }
 
 const char *player_do(struct player *p, const struct statement *s) {
@@ -327,7 +327,7 @@ const char *player_do(struct player *p, const struct statement *s) {
     if (statement_has(s, TRAIT_LINK_QUALITY)) return do_quality(p, s);
     switch (s->form) {
     case FORM_LET:
-    case FORM_LET_SET: player_let(p, s); return NULL;
+    case FORM_LET_SET: player_let(p, s); return nullptr;
     case FORM_HEAL:
     case FORM_HEAL_LINK:
     case FORM_END_FAULTS: return do_heal(p, s);
@@ -347,8 +347,8 @@ const char *player_do(struct player *p, const struct statement *s) {
     case FORM_PAUSE:
     case FORM_RESUME: return do_pause(p, s);
     case FORM_HOLD: return hold_back(p, s);
-    case FORM_SETTLE: return player_settle(p, cluster_ids(p->simulator->cluster), NULL);
-    case FORM_SETTLE_SOME: return player_settle(p, s->set, NULL);
+    case FORM_SETTLE: return player_settle(p, cluster_ids(p->simulator->cluster), nullptr);
+    case FORM_SETTLE_SOME: return player_settle(p, s->set, nullptr);
     case FORM_ISOLATE:
     case FORM_CUT_ONE_WAY:
     case FORM_CUT: return do_links(p, s);
@@ -365,12 +365,12 @@ const char *player_do(struct player *p, const struct statement *s) {
     case FORM_FINALLY_AWAY:
     case FORM_FINALLY_IDLE:
     case FORM_FINALLY_BURSTS: return liveness_script_add(&p->liveness, s, s->node);
-    case FORM_FINALLY_WORKLOAD: return NULL; /* It applies from the start. */
+    case FORM_FINALLY_WORKLOAD: return nullptr; /* It applies from the start. */
     case FORM_DUE_PACKET:
     case FORM_DUE:
     case FORM_DUE_CLIENT:
     case FORM_CLIENT: /* pending_release() reads these. */
-        return p->simulator->cluster->is_manual ? NULL : "it needs 'mode manual'";
+        return p->simulator->cluster->is_manual ? nullptr : "it needs 'mode manual'";
     default: return do_action(p, s);
     }
 }

@@ -5,10 +5,10 @@
 #include "player.h"
 #include "run/scenario/packets/packet_type.h"
 
-/* The message for each status; NULL for ACTION_OK. */
+/* The message for each status; nullptr for ACTION_OK. */
 extern const char *const player_status_texts[ACTION_STATUS_COUNT];
 
-/* Does what the statement says, which is neither a time nor a condition, and has no alias. NULL, or why the state
+/* Does what the statement says, which is neither a time nor a condition, and has no alias. nullptr, or why the state
  * does not allow it: a literal. */
 const char *player_do(struct player *p, const struct statement *s);
 

@@ -68,7 +68,7 @@ static node_set nodes_of(struct resolver *r, node_id alias) {
 static void resolve_node(struct resolver *r, node_id *id) {
     if (*id > NODE_MAX && *id != SCENARIO_LISTED && pass_of(*id) == r->pass) {
         const node_set one = nodes_of(r, *id);
-        if (one == 0 && r->problem == NULL) r->problem = "the set has no node";
+        if (one == 0 && r->problem == nullptr) r->problem = "the set has no node";
         *id = one == 0 ? 0 : node_set_first(one);
     }
     if (*id <= NODE_MAX) r->taken |= node_bit(*id);
@@ -90,7 +90,7 @@ static const char *resolve_aliases(const struct player *p, struct statement *s) 
     struct resolver r = {.player = p, .cluster = p->simulator->cluster};
     for (uint32_t i = 0; i < p->scenario->name_count; i++) r.named |= p->named[i];
     if (statement_has(s, TRAIT_LET)) r.taken = r.named;
-    for (r.pass = PASS_FIXED; r.pass < PASS_COUNT && r.problem == NULL; r.pass++) {
+    for (r.pass = PASS_FIXED; r.pass < PASS_COUNT && r.problem == nullptr; r.pass++) {
         resolve_node(&r, &s->source);
         resolve_node(&r, &s->node);
         resolve_set(&r, &s->set, s->set_aliases);
@@ -102,14 +102,14 @@ static const char *resolve_aliases(const struct player *p, struct statement *s) 
 
 const char *player_resolve(const struct player *p, struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
-    const char *problem = statement_aliases(p->scenario, s) != 0 ? resolve_aliases(p, s) : NULL;
-    if (problem != NULL) return problem;
+    const char *problem = statement_aliases(p->scenario, s) != 0 ? resolve_aliases(p, s) : nullptr;
+    if (problem != nullptr) return problem;
     s->set &= cluster_ids(c);
     s->other &= cluster_ids(c);
     if (s->node == SCENARIO_LISTED && s->set == 0) return "the set has no node";
     if (s->node == SCENARIO_LISTED) s->node = node_set_first(s->set);
     const bool exist = s->node <= cluster_count(c) && s->source <= cluster_count(c);
-    return exist ? NULL : "there is no such node";
+    return exist ? nullptr : "there is no such node";
 }
 
 node_set player_each_node(const struct player *p, const struct statement *s) {
@@ -120,7 +120,7 @@ node_set player_each_node(const struct player *p, const struct statement *s) {
         as_set.set = 0;
         as_set.set_aliases = alias_bit(s->node);
     }
-    return player_resolve(p, &as_set) == NULL && as_set.set != 0 ? as_set.set : node_bit(0);
+    return player_resolve(p, &as_set) == nullptr && as_set.set != 0 ? as_set.set : node_bit(0);
 }
 
 struct statement player_for_node(const struct statement *s, node_id id) {

@@ -4,7 +4,7 @@
 
 #include "player.h"
 
-/* Replaces each alias of the statement by the ids for which it stands now. Returns NULL, or a literal that
+/* Replaces each alias of the statement by the ids for which it stands now. Returns nullptr, or a literal that
  * says which one stands for no node. */
 const char *player_resolve(const struct player *p, struct statement *s);
 

@@ -53,7 +53,7 @@ static void await_votes(struct player *p, const struct statement *leads) {
     uint64_t until_us = c->clock_us + c->config.election_us_min;
     if (c->is_manual) player_settle(p, cluster_ids(c), leads);
     else
-        while (!p->has_ended && (leads == NULL || !condition_holds(p, leads)))
+        while (!p->has_ended && (leads == nullptr || !condition_holds(p, leads)))
             if (!player_run_event(p, until_us)) return;
 }
 
@@ -71,7 +71,7 @@ static node_id named_leader(const struct cluster *c) { return leader_reported(c,
 static void await_name(struct player *p, node_id id, uint64_t time_us) {
     const struct cluster *c = p->simulator->cluster;
     const uint64_t until_us = c->clock_us + time_us;
-    if (c->is_manual) player_settle(p, cluster_ids(c), NULL);
+    if (c->is_manual) player_settle(p, cluster_ids(c), nullptr);
     else
         while (!p->has_ended && named_leader(c) != id)
             if (!player_run_event(p, until_us)) return;
@@ -126,7 +126,7 @@ static const char *elect_by_name(struct player *p, node_id id) {
         }
         await_name(p, id, c->config.election_us_min / 2);
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *player_elect(struct player *p, const struct statement *s) {
@@ -136,13 +136,13 @@ const char *player_elect(struct player *p, const struct statement *s) {
     if (node_names_leader(c->impl) || wire_shows_roles(c)) return elect_by_name(p, leads.node);
     if (c->level < LEVEL_ROLE) {
         start_election(p, leads.node, true);
-        await_votes(p, NULL);
-        return NULL;
+        await_votes(p, nullptr);
+        return nullptr;
     }
     for (int attempt = 0; !p->has_ended && !condition_holds(p, &leads); attempt++) {
         if (attempt == ATTEMPTS_MAX) return explain_defeat(p, leads.node);
         start_election(p, leads.node, attempt >= (c->is_manual ? UNFORCED_ATTEMPTS : 1));
         await_votes(p, &leads);
     }
-    return NULL;
+    return nullptr;
 }

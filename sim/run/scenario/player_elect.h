@@ -7,8 +7,8 @@
 
 #include "player.h"
 
-/* Returns NULL at the step in which the node wins, or a text that says why it has not won. Level 0
- * hides the winner, so there it makes one attempt and returns NULL. */
+/* Returns nullptr at the step in which the node wins, or a text that says why it has not won. Level 0
+ * hides the winner, so there it makes one attempt and returns nullptr. */
 const char *player_elect(struct player *p, const struct statement *s);
 
 #endif

@@ -27,15 +27,15 @@ static void offer_snapshots(struct player *p) {
 
 const char *player_load(struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
-    const char *problem = NULL;
-    for (uint64_t i = 0; i < s->count && problem == NULL && !p->has_ended; i++) {
+    const char *problem = nullptr;
+    for (uint64_t i = 0; i < s->count && problem == nullptr && !p->has_ended; i++) {
         struct action propose = {.type = ACTION_PROPOSE, .node = s->node};
         propose.u.request.command = command_of(LOAD_CLIENT, ++p->loaded);
         problem = player_status_texts[kv_commands_translates(c, s) ? kv_commands_send(p, s)
                                                                    : player_act(p, &propose)];
-        if (problem == NULL) problem = player_settle(p, cluster_ids(c), NULL);
-        if (problem == NULL) offer_snapshots(p);
-        if (problem == NULL) problem = player_settle(p, cluster_ids(c), NULL);
+        if (problem == nullptr) problem = player_settle(p, cluster_ids(c), nullptr);
+        if (problem == nullptr) offer_snapshots(p);
+        if (problem == nullptr) problem = player_settle(p, cluster_ids(c), nullptr);
     }
     return problem;
 }

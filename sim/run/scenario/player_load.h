@@ -4,7 +4,7 @@
 
 #include "player.h"
 
-/* Returns NULL, or why the statement is impossible. A refused command is not repeated. */
+/* Returns nullptr, or why the statement is impossible. A refused command is not repeated. */
 const char *player_load(struct player *p, const struct statement *s);
 
 #endif

@@ -7,7 +7,7 @@
 
 static bool stays(const struct player *p, const struct settling *g, const struct packet *packet) {
     return packet->order <= g->order || packet->order <= p->held[packet->source][packet->target] ||
-           (g->withholds != NULL && g->withholds(g->context, packet));
+           (g->withholds != nullptr && g->withholds(g->context, packet));
 }
 
 static bool is_of_same_step(const struct packet *a, const struct packet *b) {
@@ -63,7 +63,7 @@ static struct action find_action(const struct player *p, const struct settling *
 }
 
 bool player_next_settling(struct player *p, const struct settling *g, struct action *out) {
-    if (g->until != NULL && condition_holds(p, g->until)) return false;
+    if (g->until != nullptr && condition_holds(p, g->until)) return false;
     *out = find_action(p, g);
     return out->type != ACTION_TYPE_COUNT;
 }
@@ -73,9 +73,9 @@ const char *player_settle(struct player *p, node_set nodes, const struct stateme
     const struct settling g = {cluster_ids(p->simulator->cluster), nodes, .until = until};
     struct action next;
     for (uint32_t i = 0; i < ACTIONS_MAX && !p->has_ended; i++) {
-        if (!player_next_settling(p, &g, &next)) return NULL;
+        if (!player_next_settling(p, &g, &next)) return nullptr;
         const bool delivers = next.type == ACTION_DELIVER;
-        if (player_act(p, &next) != ACTION_OK && !delivers) return NULL;
+        if (player_act(p, &next) != ACTION_OK && !delivers) return nullptr;
     }
-    return p->has_ended ? NULL : "the cluster does not settle: messages keep causing new messages";
+    return p->has_ended ? nullptr : "the cluster does not settle: messages keep causing new messages";
 }

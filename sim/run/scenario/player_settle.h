@@ -7,16 +7,16 @@
 /* Packets between these nodes arrive, and the writes of the targets become durable. */
 struct settling {
     node_set sources, targets;
-    const struct statement *until; /* It ends once this condition holds; may be NULL. */
+    const struct statement *until; /* It ends once this condition holds; may be nullptr. */
     uint64_t order;                /* Packets up to this one (network.h) stay in flight. */
-    /* So do those for which this is true; may be NULL. */
+    /* So do those for which this is true; may be nullptr. */
     bool (*withholds)(const void *context, const struct packet *packet);
     const void *context;
 };
 
 /* Writes the next action. Returns false if nothing waits, or if the condition holds. */
 bool player_next_settling(struct player *p, const struct settling *g, struct action *out);
-/* Performs all those actions for the packets to these nodes. Returns NULL, or why they never end. */
+/* Performs all those actions for the packets to these nodes. Returns nullptr, or why they never end. */
 const char *player_settle(struct player *p, node_set nodes, const struct statement *until);
 
 /* The most timers that one `tick` fires. A call may time out only after dozens of heartbeats. */

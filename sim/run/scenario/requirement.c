@@ -17,7 +17,7 @@
 
 static const char *name_capability(capability_set flag) {
     switch (flag) {
-    case 0: return NULL;
+    case 0: return nullptr;
     case HOST_SESSIONS: return "client sessions";
     case HOST_READS: return "reads";
     case HOST_REPEATED_READS: return "retried reads";
@@ -30,12 +30,12 @@ static const char *name_capability(capability_set flag) {
     case HAS_SECTOR_FORMAT: return "a sector format";
     case HOST_RECOVERY: return "recovery from corruption";
     case HAS_TWO_BUILDS: return "a second build, as in 'node A->B'";
-    default: assert(false); return NULL;
+    default: assert(false); return nullptr;
     }
 }
 
 static const char *lacking(const struct node_impl *impl, capability_set flag) {
-    return node_has(impl, flag) ? NULL : name_capability(flag);
+    return node_has(impl, flag) ? nullptr : name_capability(flag);
 }
 
 static bool fails_save(const struct statement *s) {
@@ -49,11 +49,11 @@ static const char *missing_effect(const struct statement *s, const struct node_i
         node_facts(impl)->hears_failures || (fails_save(s) && node_has(impl, HOST_FILE_ERRORS));
     if ((fails_save(s) || s->form == FORM_SYNC_FULL || s->form == FORM_SYNC_FAIL) && !is_told)
         return "handling of failed writes";
-    if (s->form != FORM_CHECK) return NULL;
+    if (s->form != FORM_CHECK) return nullptr;
     bool needs_resets = s->word == CHECK_CONTACT + 1 || s->word == CHECK_LEASE_PROMISE + 1;
     if (needs_resets && !node_has(impl, HOST_TIMER_RESETS)) return "timer resets";
     bool needs_next = s->word == CHECK_NEXT_ABOVE_MATCH + 1;
-    return needs_next && !node_has(impl, HOST_NEXT_INDEXES) ? "next indexes" : NULL;
+    return needs_next && !node_has(impl, HOST_NEXT_INDEXES) ? "next indexes" : nullptr;
 }
 
 /* ---- what a node cannot perform ---- */
@@ -67,13 +67,13 @@ static bool fails_file_call(const struct statement *s) {
 static const char *missing_of_disk(const struct statement *s, const struct node_impl *impl) {
     if (node_facts(impl)->has_own_files) {
         if (s->form == FORM_START) return "a prepared disk (`start`)";
-        return s->form == FORM_CORRUPT ? "a known place of an entry in the files" : NULL;
+        return s->form == FORM_CORRUPT ? "a known place of an entry in the files" : nullptr;
     }
     if ((fails_file_call(s) && !fails_save(s)) || s->form == FORM_TEAR_KILL)
         return "the files of host.h";
     bool is_of_files = s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END ||
                        s->form == FORM_CORRUPT_SECTOR || s->form == FORM_CORRUPT_PLACE;
-    return is_of_files && !node_has(impl, HAS_SECTOR_FORMAT) ? "files" : NULL;
+    return is_of_files && !node_has(impl, HAS_SECTOR_FORMAT) ? "files" : nullptr;
 }
 
 static bool names_packet_type(const struct statement *s) {
@@ -87,11 +87,11 @@ static bool names_packet_type(const struct statement *s) {
 /* The links of an executable are those of TCP, unless the scenario sets others. */
 static bool may_duplicate(const struct scenario *s, const struct node_impl *impl) {
     if (node_requires(impl, HOST_ORDERED_LINKS)) return false;
-    return node_facts(impl)->is_segment == NULL ||
+    return node_facts(impl)->is_segment == nullptr ||
            setup_read(s, setup_seed(s)).settings.assigned.links;
 }
 
-static const char *unless(bool has_it, const char *need) { return has_it ? NULL : need; }
+static const char *unless(bool has_it, const char *need) { return has_it ? nullptr : need; }
 
 static const char *missing_of_round(enum round_kind kind, const struct node_impl *impl) {
     if (kind == ROUND_TRANSFER) return lacking(impl, HOST_TRANSFERS);
@@ -102,12 +102,12 @@ static const char *missing_of_round(enum round_kind kind, const struct node_impl
 static const char *missing_means(const struct scenario *scenario, const struct statement *s,
                                  const struct node_impl *impl) {
     const struct node_facts *facts = node_facts(impl);
-    if (names_packet_type(s) && node_facts(impl)->has_description && facts->decoder == NULL)
+    if (names_packet_type(s) && node_facts(impl)->has_description && facts->decoder == nullptr)
         return "a decoder that names the types of packets";
     if (statement_has(s, TRAIT_SCHEDULE) && !node_has_tasks(impl)) return "concurrent tasks";
     switch (s->form) {
     case FORM_SET_OPTION: return unless(node_has(impl, HOST_OPTIONS), "declared options");
-    case FORM_SPARE: return facts->has_own_files ? lacking(impl, HOST_MEMBERSHIP) : NULL;
+    case FORM_SPARE: return facts->has_own_files ? lacking(impl, HOST_MEMBERSHIP) : nullptr;
     case FORM_STALL:
         return unless(s->name == 0 || node_facts(impl)->names_stall_places,
                       "delays in a named function");
@@ -122,7 +122,7 @@ static const char *missing_means(const struct scenario *scenario, const struct s
     case FORM_SHUTDOWN: return unless(node_has(impl, HOST_SHUTDOWNS), "clean shutdowns");
     case FORM_STORE_KILL:
     case FORM_STORE_POWER_LOSS:
-        return unless(node_machine(impl)->open != NULL, "a state machine with files");
+        return unless(node_machine(impl)->open != nullptr, "a state machine with files");
     case FORM_SNAPSHOT_BEGIN:
     case FORM_SNAPSHOT: return unless(facts->compacts_on_request, "log compaction on request");
     case FORM_SNAPSHOT_SAME: return unless(node_has_snapshots(impl), "snapshots");
@@ -158,7 +158,7 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
         return "synced writes";
     if (s->form == FORM_START && node_facts(impl)->logs_first_members)
         return "a log that does not begin with a configuration";
-    return NULL;
+    return nullptr;
 }
 
 /* ---- levels ---- */
@@ -170,7 +170,7 @@ static const char *const levels[] = {[LEVEL_ROLE] = "level 1",
 
 /* A server's driver may name the leader at level 0, and so may its messages. */
 static enum level level_of_leader(const struct node_impl *impl) {
-    return node_names_leader(impl) || node_facts(impl)->decoder != NULL ? LEVEL_CALLS : LEVEL_ROLE;
+    return node_names_leader(impl) || node_facts(impl)->decoder != nullptr ? LEVEL_CALLS : LEVEL_ROLE;
 }
 
 static enum level level_of_check(enum check_id check, const struct node_impl *impl) {
@@ -217,7 +217,7 @@ static enum level level_of_scenario(const struct scenario *s, const struct node_
         if (line->form == FORM_CHECK && level_of_check(line->word - 1, impl) < least_check)
             least_check = level_of_check(line->word - 1, impl);
     }
-    return scenario_find(s, FORM_CHECK) != NULL && least_check > most ? least_check : most;
+    return scenario_find(s, FORM_CHECK) != nullptr && least_check > most ? least_check : most;
 }
 
 static enum level level_of_run(const struct scenario *s, const struct subject *node) {
@@ -233,7 +233,7 @@ static bool is_written_for(const struct scenario *s, const struct subject *node)
 }
 
 static const char *file_name(const char *path) {
-    return strchr(path, '/') != NULL ? strrchr(path, '/') + 1 : path;
+    return strchr(path, '/') != nullptr ? strrchr(path, '/') + 1 : path;
 }
 
 /* Two builds of a library have the same file name. Executables all ignore the same settings. */
@@ -241,7 +241,7 @@ static bool is_recorded_from_other_build(const struct scenario *s, const struct 
     const char *recorded = setup_node(s), *name = node->impl->name;
     if (node->must_be_tested || !scenario_is_reproducer(s)) return false;
     return strcmp(file_name(recorded), file_name(name)) == 0 ||
-           (strstr(recorded, SERVER_SUFFIX) != NULL && strstr(name, SERVER_SUFFIX) != NULL);
+           (strstr(recorded, SERVER_SUFFIX) != nullptr && strstr(name, SERVER_SUFFIX) != nullptr);
 }
 
 static bool has_larger_commands(const struct scenario *s, const struct node_facts *facts) {
@@ -267,18 +267,18 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
     const enum level level = level_of_run(s, node);
     capability_set has =
         node_facts(impl)->capabilities | (is_named ? HOST_PRE_VOTE | HOST_CHECK_QUORUM : 0);
-    bool must_be_tested = node->must_be_tested || scenario_find(s, FORM_FOUND) != NULL;
+    bool must_be_tested = node->must_be_tested || scenario_find(s, FORM_FOUND) != nullptr;
     if (!node_takes_commands(impl)) has |= HOST_READS; /* They become gets. */
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *line = &s->statements[i];
         const char *missing = name_capability(setup_capability(s, line) & ~has);
-        if (missing == NULL) missing = kv_statement_missing(s, line, impl);
-        if (missing == NULL && !is_named) missing = ruled_out(line, impl);
-        if (missing == NULL && !is_recording) missing = missing_means(s, line, impl);
-        if (missing == NULL && !is_recording && level_of_stage(line) > level)
+        if (missing == nullptr) missing = kv_statement_missing(s, line, impl);
+        if (missing == nullptr && !is_named) missing = ruled_out(line, impl);
+        if (missing == nullptr && !is_recording) missing = missing_means(s, line, impl);
+        if (missing == nullptr && !is_recording && level_of_stage(line) > level)
             missing = levels[level_of_stage(line)];
-        if (missing == NULL && must_be_tested) missing = missing_effect(line, impl);
-        if (missing != NULL) return missing;
+        if (missing == nullptr && must_be_tested) missing = missing_effect(line, impl);
+        if (missing != nullptr) return missing;
     }
     if (!node_fits_cluster(impl, setup_read(s, setup_seed(s)).settings.config.nodes))
         return "a cluster of this size";
@@ -287,7 +287,7 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
     if (!is_named && needs_equal_pre_vote(impl) && has_mixed_pre_vote(s))
         return guarantees_rule_out(guarantee_bit(GUARANTEE_EQUAL_PRE_VOTE));
     enum level needed = level_of_scenario(s, impl);
-    return needed > level ? levels[needed] : NULL;
+    return needed > level ? levels[needed] : nullptr;
 }
 
 static bool has_other_quorums(const struct scenario *s, const struct node_facts *facts) {
@@ -304,13 +304,13 @@ static bool is_unmet(const struct play_result *result) {
 }
 
 const char *requirement_of_setup(const struct scenario *s, const struct play_result *result) {
-    if (!is_unmet(result)) return NULL;
+    if (!is_unmet(result)) return nullptr;
     for (size_t i = result->statement + 1; i-- > 0;) {
         const struct statement *mark = &s->statements[i];
         if (statement_has(mark, TRAIT_SETUP_MARK))
-            return mark->form == FORM_SETUP ? scenario_text(s, mark->name) : NULL;
+            return mark->form == FORM_SETUP ? scenario_text(s, mark->name) : nullptr;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A scenario that was not written for this node presumes that its quorums are majorities. */
@@ -318,29 +318,29 @@ const char *requirement_unmet(const struct scenario *s, const struct subject *no
                               const struct play_result *result) {
     const struct statement *assumes = scenario_find(s, FORM_ASSUMES);
     const char *setup = requirement_of_setup(s, result);
-    if (!is_unmet(result)) return NULL;
-    bool is_generic = node->must_be_tested || scenario_find(s, FORM_NODE) == NULL;
-    if (assumes != NULL && setup == NULL) return scenario_text(s, assumes->name);
+    if (!is_unmet(result)) return nullptr;
+    bool is_generic = node->must_be_tested || scenario_find(s, FORM_NODE) == nullptr;
+    if (assumes != nullptr && setup == nullptr) return scenario_text(s, assumes->name);
     return is_generic && has_other_quorums(s, node_facts(node->impl)) ? "majority quorums" : setup;
 }
 
 const char *requirement_broken(const struct scenario *s, const struct subject *node,
                                const struct play_result *result) {
-    if (result->broken == 0 || is_written_for(s, node)) return NULL;
+    if (result->broken == 0 || is_written_for(s, node)) return nullptr;
     /* An executable has a setup phase without asking for one, so that excuses only scenarios for any Raft. */
     if (result->broken == guarantee_bit(GUARANTEE_SETUP_PHASE) && !node->must_be_tested &&
-        node_facts(node->impl)->has_description && scenario_find(s, FORM_REFERENCE) == NULL &&
-        scenario_find(s, FORM_COVERS) == NULL && scenario_find(s, FORM_FOUND) == NULL)
-        return NULL;
+        node_facts(node->impl)->has_description && scenario_find(s, FORM_REFERENCE) == nullptr &&
+        scenario_find(s, FORM_COVERS) == nullptr && scenario_find(s, FORM_FOUND) == nullptr)
+        return nullptr;
     return guarantees_rule_out(result->broken);
 }
 
 const char *requirement_of_kept(const struct scenario *s, const struct subject *node,
                                 check_set enabled) {
     enum check_id check;
-    if (!kept_test_check(s, &check)) return NULL;
+    if (!kept_test_check(s, &check)) return nullptr;
     if (level_of_check(check, node->impl) > level_of_run(s, node))
         return levels[check_level(check)];
-    return enabled & check_list_read(s) & check_bit(check) ? NULL
+    return enabled & check_list_read(s) & check_bit(check) ? nullptr
                                                            : "the check that it was kept for";
 }

@@ -9,29 +9,29 @@
 struct subject {
     const struct node_impl *impl;
     uint32_t observe;              /* A limit of its level, as in struct play_options. */
-    const struct ignored *ignored; /* The signatures that its tests ignore; may be NULL. */
+    const struct ignored *ignored; /* The signatures that its tests ignore; may be nullptr. */
     /* Also reject a scenario that could run, but whose checks or faults would have no effect. */
     bool must_be_tested;
 };
 
 /* Before a run: returns the first thing that the scenario needs and the node lacks, as a literal
- * that completes "needs ...". NULL: the scenario applies. */
+ * that completes "needs ...". nullptr: the scenario applies. */
 const char *requirement_missing(const struct scenario *s, const struct subject *node);
 
 /* After a run that ended at an unmet expectation or an impossible action: returns the assumption
- * that may explain this, in the same form, or NULL. No assumption excuses a violation. */
+ * that may explain this, in the same form, or nullptr. No assumption excuses a violation. */
 const char *requirement_unmet(const struct scenario *s, const struct subject *node,
                               const struct play_result *result);
 
-/* The same if that statement lies between `setup` and `end setup`, and otherwise NULL. */
+/* The same if that statement lies between `setup` and `end setup`, and otherwise nullptr. */
 const char *requirement_of_setup(const struct scenario *s, const struct play_result *result);
 
 /* After a run that has failed in any way: returns what it did against a requirement of the node, in
- * the same form, or NULL. Such a failure says nothing about the node, unless the scenario was written
+ * the same form, or nullptr. Such a failure says nothing about the node, unless the scenario was written
  * for it. */
 const char *requirement_broken(const struct scenario *s, const struct subject *node,
                                const struct play_result *result);
-/* For a kept test that has passed: what the run lacked for the check of its signature; NULL: nothing. */
+/* For a kept test that has passed: what the run lacked for the check of its signature; nullptr: nothing. */
 const char *requirement_of_kept(const struct scenario *s, const struct subject *node,
                                 check_set enabled);
 

@@ -15,6 +15,6 @@ enum saved_run_source saved_run_open(const struct saved_run *a, const struct nod
     errors->count = 0;
     if (strcmp(a->build, saved_run_present_build(a, impl)) == 0) return SAVED_RUN_CHOICES;
     bool has_actions =
-        a->actions != NULL && scenario_parse(a->actions, strlen(a->actions), actions, errors);
+        a->actions != nullptr && scenario_parse(a->actions, strlen(a->actions), actions, errors);
     return has_actions ? SAVED_RUN_ACTIONS : SAVED_RUN_FOREIGN_CHOICES;
 }

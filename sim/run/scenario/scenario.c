@@ -13,7 +13,7 @@ static bool make_room(struct scenario *s, void **array, size_t size, size_t coun
     if (count + more <= *capacity) return !s->has_failed;
     size_t wanted = (count + more) * 2;
     void *grown = realloc(*array, wanted * size);
-    if (grown == NULL) {
+    if (grown == nullptr) {
         s->has_failed = true;
         return false;
     }
@@ -86,7 +86,7 @@ uint32_t scenario_bucket(const struct scenario *s, text_id name) {
 const struct statement *scenario_find(const struct scenario *s, enum form form) {
     for (size_t i = 0; i < s->statement_count; i++)
         if (s->statements[i].form == form) return &s->statements[i];
-    return NULL;
+    return nullptr;
 }
 
 bool statement_needs_time(const struct statement *s) {
@@ -105,7 +105,7 @@ const char *statement_conflict(const struct statement *s) {
                "violation fails the scenario";
     if (s->crash_kind == CRASH_KIND_KILL && s->count != 0)
         return "all writes survive 'kill'; only a power loss takes 'keep'";
-    return NULL;
+    return nullptr;
 }
 
 void scenario_add_name(struct scenario *s, const struct statement *let) {
@@ -146,11 +146,11 @@ alias_set statement_aliases(const struct scenario *s, const struct statement *st
 }
 
 bool scenario_expects_failure(const struct scenario *s) {
-    return scenario_find(s, FORM_VIOLATION) != NULL || scenario_find(s, FORM_DEATH) != NULL;
+    return scenario_find(s, FORM_VIOLATION) != nullptr || scenario_find(s, FORM_DEATH) != nullptr;
 }
 
 bool scenario_is_regression_test(const struct scenario *s) {
-    return scenario_find(s, FORM_NO_VIOLATION) != NULL;
+    return scenario_find(s, FORM_NO_VIOLATION) != nullptr;
 }
 
 bool scenario_is_reproducer(const struct scenario *s) {

@@ -173,10 +173,10 @@ void scenario_remove(struct scenario *s, enum form form);
 static inline const char *scenario_text(const struct scenario *s, text_id id) {
     return id == 0 ? "" : s->text + id;
 }
-/* The items of a statement, NULL if it has none; borrowed until the next item is added. */
+/* The items of a statement, nullptr if it has none; borrowed until the next item is added. */
 static inline const struct scenario_item *scenario_items(const struct scenario *s,
                                                          const struct statement *statement) {
-    return statement->item_count == 0 ? NULL : s->items + statement->item_first;
+    return statement->item_count == 0 ? nullptr : s->items + statement->item_first;
 }
 /* The first command of a list is the statement's `name`. Only a longer list has items. */
 static inline uint32_t statement_command_count(const struct statement *s) {
@@ -189,7 +189,7 @@ static inline text_id scenario_command(const struct scenario *s, const struct st
 /* Equal texts have the same bucket, so a table of names can chain them by it. */
 enum { SCENARIO_BUCKETS = 1024 };
 uint32_t scenario_bucket(const struct scenario *s, text_id name);
-/* The first statement of that form; NULL: there is none. */
+/* The first statement of that form; nullptr: there is none. */
 const struct statement *scenario_find(const struct scenario *s, enum form form);
 /* True if its form has any of these traits. */
 static inline bool statement_has(const struct statement *s, uint32_t traits) {
@@ -211,7 +211,7 @@ static inline bool statement_denies_all_proposals(const struct statement *s) {
 }
 /* True if it needs time to pass by itself, as in mode timed. */
 bool statement_needs_time(const struct statement *s);
-/* Returns why the parts of the statement do not go together, or NULL. */
+/* Returns why the parts of the statement do not go together, or nullptr. */
 const char *statement_conflict(const struct statement *s);
 
 /* Makes the name of a line `let` an alias. REQUIRES: it is new, and there is room for it. */

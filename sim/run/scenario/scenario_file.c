@@ -50,20 +50,20 @@ static void show_errors(const char *path, const char *text, size_t size,
     }
 }
 
-/* Why the whole file is no text of a scenario; NULL: its lines decide. */
+/* Why the whole file is no text of a scenario; nullptr: its lines decide. */
 static const char *problem_of(const char *text, size_t size) {
     if (size == 0) return "the file is empty; expected statements such as 'cluster 3'";
     static const char html[] = "<!doctype html>";
     if (size >= strlen(html) && memcmp(text, html, strlen(html)) == 0)
         return "this is an HTML report; expected the scenario (.scn) or the saved run (.run) "
                "beside it";
-    return NULL;
+    return nullptr;
 }
 
 static void warn_of_masks(const char *path, const struct scenario *s) {
     struct cluster_config config = setup_read(s, 1).settings.config;
     const struct statement *cluster = scenario_find(s, FORM_CLUSTER);
-    if (cluster != NULL) config.nodes = (uint32_t)cluster->size_max;
+    if (cluster != nullptr) config.nodes = (uint32_t)cluster->size_max;
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *line = &s->statements[i];
         if (line->form != FORM_SET) continue;
@@ -86,18 +86,18 @@ bool scenario_load_text(const char *path, struct scenario *out, char **text, siz
     char cause[200];
     struct text t = text_begin(cause, sizeof cause);
     *text = text_file_read_bytes(path, SCENARIO_FILE_MAX, size, &t);
-    const char *problem = *text == NULL ? cause : problem_of(*text, *size);
-    if (*text == NULL && errno == EISDIR) problem = "this directory contains no scenario (*.scn)";
-    const bool is_parsed = problem == NULL && scenario_parse(*text, *size, out, &found);
-    if (problem == NULL && !(is_parsed && scenario_is_reproducer(out)) &&
+    const char *problem = *text == nullptr ? cause : problem_of(*text, *size);
+    if (*text == nullptr && errno == EISDIR) problem = "this directory contains no scenario (*.scn)";
+    const bool is_parsed = problem == nullptr && scenario_parse(*text, *size, out, &found);
+    if (problem == nullptr && !(is_parsed && scenario_is_reproducer(out)) &&
         !text_file_is_utf8(*text, *size, &t))
         problem = cause;
-    if (is_parsed && problem == NULL) {
+    if (is_parsed && problem == nullptr) {
         warn_of_masks(path, out);
         return true;
     }
     if (is_parsed) scenario_free(out);
-    if (problem != NULL) fprintf(errors, "raftsim: %s: %s\n", path, problem);
+    if (problem != nullptr) fprintf(errors, "raftsim: %s: %s\n", path, problem);
     else show_errors(path, *text, *size, &found, errors);
     free(*text);
     return false;
@@ -130,7 +130,7 @@ bool scenario_file_is(const char *path, const char *text, size_t size) {
     char cause[1];
     struct text unused = text_begin(cause, sizeof cause);
     char *own = text_file_read_bytes(path, size, &own_size, &unused);
-    bool is_same = own != NULL && own_size == size && memcmp(own, text, size) == 0;
+    bool is_same = own != nullptr && own_size == size && memcmp(own, text, size) == 0;
     free(own);
     return is_same;
 }

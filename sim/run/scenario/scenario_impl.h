@@ -10,7 +10,7 @@ struct scenario_impl_error {
     struct node_problem problem;
 };
 
-/* That of `node NAME`, or a mixture if there are lines `node n3 NAME`. NULL: there is no
+/* That of `node NAME`, or a mixture if there are lines `node n3 NAME`. nullptr: there is no
  * implementation of the name that `error` gets. */
 const struct node_impl *scenario_impl(const struct scenario *s, struct scenario_impl_error *error);
 

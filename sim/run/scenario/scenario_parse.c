@@ -57,7 +57,7 @@ static bool read_durations(struct reader *r, struct statement *s) {
     if ((s->clause != CLAUSE_EXPECT && s->clause != CLAUSE_UNTIL) || s->ticked != 0) return true;
     if (reader_take(r, "within")) {
         if (!argument_read_time(r, &s->clause_us)) return false;
-    } else if (s->clause == CLAUSE_UNTIL && scenario_find(r->scenario, FORM_MANUAL) == NULL) {
+    } else if (s->clause == CLAUSE_UNTIL && scenario_find(r->scenario, FORM_MANUAL) == nullptr) {
         s->clause_us = SCENARIO_WAIT_US;
         s->omits_within = true;
     }
@@ -160,7 +160,7 @@ struct parser {
     size_t named_sessions, named_reads; /* Without the recorded ones. */
     bool has_cluster, has_action, has_liveness, has_proposal;
     bool has_unread_line; /* It may have named a command or a read, so names are not checked. */
-    struct scenario_suggestions *suggestions; /* NULL: they are not wanted. */
+    struct scenario_suggestions *suggestions; /* nullptr: they are not wanted. */
     enum form end;                            /* The expectation that ends the scenario. */
 };
 
@@ -183,7 +183,7 @@ static bool check_command(struct parser *p, text_id name, const char *at) {
 
 static bool check_session(struct parser *p, const struct statement *s) {
     const char *text = scenario_text(p->scenario, s->value);
-    bool is_index = isdigit((unsigned char)text[0]) || strchr(text, '.') != NULL;
+    bool is_index = isdigit((unsigned char)text[0]) || strchr(text, '.') != nullptr;
     if (s->value == 0 || is_index || name_set_has(&p->sessions, p->scenario, s->value)) return true;
     return reader_complain(&p->reader, p->reader.value_at, "no line above opens the session %s",
                            text);
@@ -210,7 +210,7 @@ static bool add_commands(struct parser *p, const struct statement *s) {
 /* A recorded operation, such as c1.3, may be asked for again, and has no limit. */
 static bool check_new_name(struct parser *p, const struct statement *s) {
     const char *name = scenario_text(p->scenario, s->value);
-    if (strchr(name, '.') != NULL) return true;
+    if (strchr(name, '.') != nullptr) return true;
     if (name_set_has(s->form == FORM_OPEN ? &p->sessions : &p->reads, p->scenario, s->value))
         return reader_complain(&p->reader, p->reader.value_at,
                                "the name %s is taken by a line above", name);
@@ -290,7 +290,7 @@ static bool check_setting(struct parser *p, const struct statement *s) {
     struct reader *r = &p->reader;
     const char *name = scenario_text(p->scenario, s->name);
     const struct config_field *setting = config_find(name);
-    if (setting == NULL || (s->source != 0 && setting->kind != CONFIG_NODES))
+    if (setting == nullptr || (s->source != 0 && setting->kind != CONFIG_NODES))
         return reader_complain(r, r->name_at, "there is no setting '%.40s'%s; see '%s'", name,
                                s->source != 0 ? " of a node" : "", "raftsim list settings");
     const char *value = scenario_text(p->scenario, s->value);
@@ -308,13 +308,13 @@ static bool check_setting(struct parser *p, const struct statement *s) {
 static bool check_option(struct parser *p, const struct statement *s) {
     const char *problem = option_values_set(&p->settings.config.options,
                                             scenario_text(p->scenario, s->name), s->option_value);
-    return problem == NULL || reader_complain(&p->reader, p->reader.line, "%s", problem);
+    return problem == nullptr || reader_complain(&p->reader, p->reader.line, "%s", problem);
 }
 
 static bool check_ignore(struct parser *p, const struct statement *s) {
     const char *problem =
         ignored_parse(&p->settings.config.ignored, scenario_text(p->scenario, s->value));
-    return problem == NULL || reader_complain(&p->reader, p->reader.line, "%s", problem);
+    return problem == nullptr || reader_complain(&p->reader, p->reader.line, "%s", problem);
 }
 
 /* `set nodes` and `set spares` become the statements `cluster` and `spare`, so that all other code
@@ -325,7 +325,7 @@ static void rewrite_node_counts(const struct parser *p, struct statement *s) {
     struct settings given = {0};
     char unused[1];
     struct text t = text_begin(unused, sizeof unused);
-    if (setting == NULL ||
+    if (setting == nullptr ||
         !setting_apply(setting, 0, scenario_text(p->scenario, s->value), &given, &t))
         return;
     uint32_t voters = p->settings.config.nodes, spares = given.config.spares;
@@ -407,7 +407,7 @@ static bool check_line(struct parser *p, const struct statement *s) {
         return reader_complain(r, r->line, "this statement needs 'mode timed'");
     if (!r->is_manual && (s->form == FORM_HOLD || s->ticked != 0))
         return reader_complain(r, r->line, "this statement needs 'mode manual'");
-    if (statement_conflict(s) != NULL)
+    if (statement_conflict(s) != nullptr)
         return reader_complain(r, r->line, "%s", statement_conflict(s));
     p->has_action = p->has_action || !is_head;
     if (statement_has(s, TRAIT_ENDING)) p->end = s->form;
@@ -425,7 +425,7 @@ static bool is_repaired_by(const struct reader *r, const char *word, struct text
              r->furthest + reader_word_length(r->furthest));
     reader_begin(&again, r->scenario, line->out);
     struct statement s = {0};
-    return !line->is_cut && read_statement(&again, &s) && statement_conflict(&s) == NULL;
+    return !line->is_cut && read_statement(&again, &s) && statement_conflict(&s) == nullptr;
 }
 
 /* A similar word is proposed only if it repairs the line. `repaired` then gets that line. */
@@ -467,7 +467,7 @@ static void add_error(const struct parser *p, struct scenario_errors *errors, ui
     const uint32_t index = errors->count++;
     errors->items[index].line = number;
     const bool is_repaired = explain(r, &errors->items[index], &repaired);
-    if (p->suggestions == NULL) return;
+    if (p->suggestions == nullptr) return;
     struct text out = text_begin(p->suggestions->items[index], SCENARIO_SUGGESTION_SIZE);
     if (is_repaired) {
         text_add(&out, "%s\n", line + strspn(line, " \t"));
@@ -498,7 +498,7 @@ static void parse_line(struct parser *p, const char *line, uint32_t number,
     note_names(p, &s);
 }
 
-/* Copies the line. NULL, or why it cannot be read, at `column`. */
+/* Copies the line. nullptr, or why it cannot be read, at `column`. */
 static const char *copy_line(const char *from, size_t length, char *line, uint32_t *column) {
     static_assert(SCENARIO_LINE_MAX == 8000, "the message says so");
     *column = SCENARIO_LINE_MAX + 1;
@@ -510,7 +510,7 @@ static const char *copy_line(const char *from, size_t length, char *line, uint32
     }
     memcpy(line, from, length);
     line[length] = 0;
-    return NULL;
+    return nullptr;
 }
 
 static void complain_of_line(struct scenario_errors *errors, uint32_t line, uint32_t column,
@@ -534,7 +534,7 @@ static void parse_lines(struct parser *p, const char *text, size_t size,
         }
         uint32_t column;
         const char *problem = copy_line(l.line, l.length, line, &column);
-        if (problem == NULL) parse_line(p, line, number, errors);
+        if (problem == nullptr) parse_line(p, line, number, errors);
         else complain_of_line(errors, number, column, problem);
     }
 }
@@ -543,10 +543,10 @@ static void parse_lines(struct parser *p, const char *text, size_t size,
 static void check_config(struct parser *p, struct scenario_errors *errors) {
     const char *problem = config_problem(&p->settings.config);
     const struct statement *set = scenario_find(p->scenario, FORM_SET);
-    if (problem == NULL || errors->count > 0) return;
+    if (problem == nullptr || errors->count > 0) return;
     reader_begin(&p->reader, p->scenario, "");
     reader_complain(&p->reader, p->reader.line, "conflicting settings: %s", problem);
-    add_error(p, errors, set != NULL ? set->line : 1, false);
+    add_error(p, errors, set != nullptr ? set->line : 1, false);
 }
 
 static bool parse(const char *text, size_t size, struct scenario *out,
@@ -569,7 +569,7 @@ static bool parse(const char *text, size_t size, struct scenario *out,
 
 bool scenario_parse(const char *text, size_t size, struct scenario *out,
                     struct scenario_errors *errors) {
-    return parse(text, size, out, errors, NULL);
+    return parse(text, size, out, errors, nullptr);
 }
 
 void scenario_suggest(const char *text, size_t size, struct scenario_suggestions *out) {

@@ -39,7 +39,7 @@ static uint64_t after(const struct player *p, uint64_t us) { return now_us(p) + 
 static void settle_until(struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
     const node_id id = s->ticked;
-    for (int ticks = 0; player_settle(p, cluster_ids(c), s) == NULL; ticks++) {
+    for (int ticks = 0; player_settle(p, cluster_ids(c), s) == nullptr; ticks++) {
         condition_poll(p, s);
         if (id == 0 || ticks == PLAYER_TICKS_MAX || p->has_ended || condition_holds(p, s)) return;
         bool leads = cluster_view(c, id)->role == NODE_LEADER;
@@ -70,7 +70,7 @@ static void observe_liveness(struct observer *self, const struct cluster *c,
     struct player *p = ((struct liveness_observer *)self)->player;
     client_history_observe(&p->history, c);
     player_observe_symptom(p);
-    if (p->after_step != NULL) p->after_step(p);
+    if (p->after_step != nullptr) p->after_step(p);
 }
 
 /* Nodes that crashed come back, unless they were stopped or have lost their vote, and nodes that were
@@ -117,7 +117,7 @@ static void run_liveness(struct player *p, const struct statement *s) {
 static void fail(struct player *p, enum play_outcome outcome, const char *why) {
     if (p->options->is_lenient || (p->is_regression_test && outcome == PLAY_IMPOSSIBLE)) {
         p->result->skipped++;
-        if (p->options->played != NULL) p->options->played[p->result->statement].is_skipped = true;
+        if (p->options->played != nullptr) p->options->played[p->result->statement].is_skipped = true;
         return;
     }
     p->result->outcome = outcome;
@@ -154,8 +154,8 @@ static void conclude(struct player *p) {
     }
     await_handover(p);
     if (!p->has_ended) checks_end_reproducer(checks);
-    const bool is_undecided = checks_undecided(checks) != NULL && ending == ENDING_NEEDS_EFFECTS;
-    if (checks_violation(checks) != NULL || is_undecided) p->has_ended = true;
+    const bool is_undecided = checks_undecided(checks) != nullptr && ending == ENDING_NEEDS_EFFECTS;
+    if (checks_violation(checks) != nullptr || is_undecided) p->has_ended = true;
 }
 
 static void report_symptom(struct player *p) {
@@ -172,7 +172,7 @@ static void report_symptom(struct player *p) {
 static enum truth evaluate_until(struct player *p, const struct statement *s, uint64_t until_us) {
     bool has_held = false;
     do {
-        const enum truth truth = condition_evaluate(p, s, NULL);
+        const enum truth truth = condition_evaluate(p, s, nullptr);
         if (truth == TRUTH_TRUE) has_held = true;
         else if (truth == TRUTH_FALSE || !s->is_negated) return truth;
         if (!player_run_event(p, until_us)) break;
@@ -190,11 +190,11 @@ static void require(struct player *p, const struct statement *s) {
     if (p->has_ended) return;
     const enum truth truth = lasts && !p->options->is_lenient
                                  ? evaluate_until(p, s, after(p, s->hold_us))
-                                 : condition_evaluate(p, s, NULL);
+                                 : condition_evaluate(p, s, nullptr);
     if (truth == TRUTH_TRUE) {
         list_condition_note_met(p, s);
         if (lasts && p->options->is_lenient) player_run(p, after(p, s->hold_us));
-        if (empty_wait_problem(p) != NULL) fail(p, PLAY_UNMET, empty_wait_problem(p));
+        if (empty_wait_problem(p) != nullptr) fail(p, PLAY_UNMET, empty_wait_problem(p));
         return;
     }
     if (truth == TRUTH_NO_SUBJECT && s->is_negated) {
@@ -232,7 +232,7 @@ static void expect_no_growth(struct player *p, const struct statement *s) {
 static void wait_until(struct player *p, const struct statement *written) {
     struct statement s = *written, ticked = {.node = written->ticked};
     const char *problem = player_resolve(p, &ticked);
-    if (problem != NULL) {
+    if (problem != nullptr) {
         fail(p, PLAY_IMPOSSIBLE, problem);
         return;
     }
@@ -241,10 +241,10 @@ static void wait_until(struct player *p, const struct statement *written) {
     require(p, &s);
 }
 
-/* Returns NULL, or why the roles of the statement keep it from having any effect. */
+/* Returns nullptr, or why the roles of the statement keep it from having any effect. */
 static const char *check_roles(const struct statement *written, const struct statement *s) {
     const enum action_type type = grammar_table[s->form].action;
-    if (type == ACTION_TYPE_COUNT) return NULL;
+    if (type == ACTION_TYPE_COUNT) return nullptr;
     if (action_table[type].needs_down && written->node > NODE_MAX &&
         written->node < SCENARIO_FIRST_NAME)
         return "a role stands for a live node; name the node before it crashes, as in 'let old = "
@@ -255,18 +255,18 @@ static const char *check_roles(const struct statement *written, const struct sta
         ((s->set & ~s->other) == 0 || (s->other & ~s->set) == 0))
         return "it cuts no link, because a node in both sets keeps its links; write the other "
                "nodes as in 'partition {leader} rest'";
-    return NULL;
+    return nullptr;
 }
 
-/* Returns NULL, or why the statement is not possible. */
+/* Returns nullptr, or why the statement is not possible. */
 static const char *act_once(struct player *p, const struct statement *written) {
     struct statement s = *written;
     const char *problem = player_resolve(p, &s);
-    if (problem == NULL) problem = check_roles(written, &s);
-    if (problem != NULL) return problem;
+    if (problem == nullptr) problem = check_roles(written, &s);
+    if (problem != nullptr) return problem;
     switch (s.form) {
-    case FORM_RUN: player_run(p, after(p, s.time_us)); return NULL;
-    case FORM_LIVENESS: run_liveness(p, &s); return NULL;
+    case FORM_RUN: player_run(p, after(p, s.time_us)); return nullptr;
+    case FORM_LIVENESS: run_liveness(p, &s); return nullptr;
     case FORM_ELECT: return player_elect(p, &s);
     case FORM_LOAD: return player_load(p, &s);
     default: return player_do(p, &s);
@@ -276,9 +276,9 @@ static const char *act_once(struct player *p, const struct statement *written) {
 /* A list of commands needs all of them. */
 static const char *act_for_each_command(struct player *p, const struct statement *written) {
     struct command_cursor at = {0};
-    const char *problem = NULL;
+    const char *problem = nullptr;
     for (text_id name;
-         problem == NULL && !p->has_ended && (name = player_next_command(p, written, &at)) != 0;) {
+         problem == nullptr && !p->has_ended && (name = player_next_command(p, written, &at)) != 0;) {
         const struct statement one = player_for_command(written, name);
         problem = act_once(p, &one);
     }
@@ -288,15 +288,15 @@ static const char *act_for_each_command(struct player *p, const struct statement
 /* An action for a set of nodes is possible if it is so for any of them, like `crash all`. */
 static const char *act(struct player *p, const struct statement *written) {
     if (statement_has(written, TRAIT_EACH_COMMAND)) return act_for_each_command(p, written);
-    const char *problem = NULL;
+    const char *problem = nullptr;
     bool is_possible = false;
     FOR_EACH_NODE (id, player_each_node(p, written)) {
         if (p->has_ended) break;
         const struct statement one = player_for_node(written, id);
         problem = act_once(p, &one);
-        is_possible |= problem == NULL;
+        is_possible |= problem == nullptr;
     }
-    return is_possible ? NULL : problem;
+    return is_possible ? nullptr : problem;
 }
 
 /* A pause that ends with its instant also holds back the events that are already due, such as the rest of a start. */
@@ -335,7 +335,7 @@ static void play(struct player *p, const struct statement *s) {
     }
     if (p->has_ended || s->form == FORM_NONE || statement_has(s, TRAIT_SETUP_MARK)) return;
     const char *problem = act(p, s);
-    if (problem == NULL) return;
+    if (problem == nullptr) return;
     /* A line that is passed over takes no time, either: the rest is the same without it. */
     if (c->is_manual) c->clock_us = before_us;
     fail(p, PLAY_IMPOSSIBLE, problem);
@@ -392,12 +392,12 @@ static void check_played_option(struct player *p, const struct statement *s) {
 static uint32_t awaited_check(const struct player *p) {
     if (p->options->is_lenient) return p->options->awaited;
     const struct statement *last = scenario_find(p->scenario, FORM_VIOLATION);
-    return last != NULL ? last->word : 0;
+    return last != nullptr ? last->word : 0;
 }
 
 /* A panic counts as a death, because it is one for a node that does not report it. */
 static bool expects_death(const struct player *p) {
-    return scenario_find(p->scenario, FORM_DEATH) != NULL;
+    return scenario_find(p->scenario, FORM_DEATH) != nullptr;
 }
 
 static bool is_head(const struct statement *s) {
@@ -431,24 +431,24 @@ static void begin(struct player *p) {
     if (config->node_seed == 0 && has_node_seed && !p->setup.is_manual)
         config->node_seed = (uint32_t)p->setup.seed;
     /* The datagrams of an executable keep their order, unless the scenario sets `links`. */
-    if (node_facts(impl)->is_segment != NULL && !p->setup.settings.assigned.links)
+    if (node_facts(impl)->is_segment != nullptr && !p->setup.settings.assigned.links)
         config->links = LINKS_TCP;
     check_set listed = check_list_read(p->scenario);
     /* The lines `check` of a known bug select its symptoms, and must not hide a panic. */
-    bool is_known_bug = scenario_find(p->scenario, FORM_FOUND) != NULL;
+    bool is_known_bug = scenario_find(p->scenario, FORM_FOUND) != nullptr;
     if (expects_death(p) || is_known_bug) listed |= check_bit(CHECK_PANIC);
     checks_reset(sim->checks, sim->enabled & listed, config);
-    if (sim->warning != NULL) checks_pass_warning(sim->checks, sim->warning);
+    if (sim->warning != nullptr) checks_pass_warning(sim->checks, sim->warning);
     const struct operation_names names = player_operation_names(p);
     checks_use_names(sim->checks, &names);
     uint32_t awaited = awaited_check(p);
     if (awaited != 0) checks_await(sim->checks, (enum check_id)(awaited - 1));
-    choices_random(&p->choices, p->setup.seed, &p->setup.probabilities, NULL);
+    choices_random(&p->choices, p->setup.seed, &p->setup.probabilities, nullptr);
     sim->cluster->is_scripted = true;
-    sim->cluster->has_scripted_changes = scenario_find(p->scenario, FORM_RECONFIGURE) != NULL;
-    sim->cluster->has_scripted_commands = scenario_find(p->scenario, FORM_PROPOSE) != NULL ||
-                                          scenario_find(p->scenario, FORM_LOAD) != NULL ||
-                                          scenario_find(p->scenario, FORM_READ) != NULL;
+    sim->cluster->has_scripted_changes = scenario_find(p->scenario, FORM_RECONFIGURE) != nullptr;
+    sim->cluster->has_scripted_commands = scenario_find(p->scenario, FORM_PROPOSE) != nullptr ||
+                                          scenario_find(p->scenario, FORM_LOAD) != nullptr ||
+                                          scenario_find(p->scenario, FORM_READ) != nullptr;
     const struct wall_skews skews = first_skews(p);
     if (p->setup.is_manual) cluster_reset_skewed(sim->cluster, config, &skews);
     else cluster_reset(sim->cluster, config, &p->choices);
@@ -470,7 +470,7 @@ static void note_totals_and_read(struct player *p) {
     p->result->clock_us = s->cluster->clock_us;
     p->result->digest = s->cluster->digest;
     if (!final_reads_run(s->cluster, s->checks, s->heartbeat)) return;
-    p->has_ended = p->has_totals = checks_violation(s->checks) != NULL;
+    p->has_ended = p->has_totals = checks_violation(s->checks) != nullptr;
 }
 
 /* No statement is left that could overwrite the key of an ignored miss. */
@@ -485,15 +485,15 @@ static void report_early_end(struct player *p) {
     struct play_result *result = p->result;
     const struct violation *violation = checks_violation(p->simulator->checks);
     const char *undecided = checks_undecided(p->simulator->checks);
-    if (violation == NULL) {
+    if (violation == nullptr) {
         result->outcome = PLAY_UNDECIDED;
         snprintf(result->text, sizeof result->text, "%s",
-                 undecided != NULL ? undecided : "the run takes too many events");
+                 undecided != nullptr ? undecided : "the run takes too many events");
         return;
     }
     const struct scenario *s = p->scenario;
     const struct statement *last = scenario_find(s, FORM_VIOLATION);
-    bool is_expected = last != NULL && last->word == violation->check + 1;
+    bool is_expected = last != nullptr && last->word == violation->check + 1;
     if (violation->check == CHECK_PANIC && expects_death(p)) is_expected = true;
     result->violation = *violation;
     if (is_expected && !p->options->is_lenient) return;
@@ -517,7 +517,7 @@ static void report_postponed(struct player *p) {
  * which the rules have given up. */
 static void report_lost_track(struct player *p) {
     const char *reason = checks_lost_track(p->simulator->checks);
-    if (reason == NULL || p->has_ended || checks_lost_track_on_request(p->simulator->checks))
+    if (reason == nullptr || p->has_ended || checks_lost_track_on_request(p->simulator->checks))
         return;
     p->result->outcome = PLAY_UNDECIDED;
     snprintf(p->result->text, sizeof p->result->text, "%s", reason);
@@ -535,9 +535,9 @@ void scenario_play_to(struct player *p, size_t count) {
     const struct checks *checks = p->simulator->checks;
     while (p->next < count && out->outcome == PLAY_PASSED) {
         const struct statement *s = &p->scenario->statements[p->next++];
-        if (p->options->played != NULL)
+        if (p->options->played != nullptr)
             played_begin(&p->log, p->simulator->cluster, s, &p->options->played[p->next - 1]);
-        if (checks_postponed(checks) == NULL) p->postponed_at = p->next - 1;
+        if (checks_postponed(checks) == nullptr) p->postponed_at = p->next - 1;
         if (s->form == FORM_START) fill_disk(p, s);
         if (s->form == FORM_SET_OPTION) check_played_option(p, s);
         if (is_head(s)) continue;
@@ -554,7 +554,7 @@ void scenario_play_to(struct player *p, size_t count) {
     out->postponed = checks_postponed_set(checks);
     bool is_over = out->outcome != PLAY_PASSED || p->next == p->scenario->statement_count;
     if (is_over) report_lost_track(p);
-    if (is_over && out->postponed != 0 && checks_violation(checks) == NULL) report_postponed(p);
+    if (is_over && out->postponed != 0 && checks_violation(checks) == nullptr) report_postponed(p);
 }
 
 void scenario_play(struct player *p, struct simulator *simulator, const struct scenario *scenario,

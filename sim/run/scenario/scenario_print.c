@@ -13,14 +13,14 @@
 /* ---- a statement ---- */
 
 static const struct argument *argument_at(const char *element) {
-    return isupper((unsigned char)*element) ? argument_find(element, strcspn(element, " ]")) : NULL;
+    return isupper((unsigned char)*element) ? argument_find(element, strcspn(element, " ]")) : nullptr;
 }
 
 /* True if an argument of the optional part at `pattern` is given. */
 static bool is_part_given(const char *pattern, const struct statement *s) {
     while (*pattern != ']') {
         const struct argument *a = argument_at(pattern);
-        if (a != NULL) return a->is_given(a, s);
+        if (a != nullptr) return a->is_given(a, s);
         pattern += strcspn(pattern, " ]");
         pattern += *pattern == ' ';
     }
@@ -38,7 +38,7 @@ static void print_pattern(const struct scenario *scenario, const struct statemen
             size_t length = strcspn(pattern, " ]");
             const struct argument *a = argument_at(pattern);
             text_add(out, "%s", separator);
-            if (a != NULL) a->print(scenario, a, s, out);
+            if (a != nullptr) a->print(scenario, a, s, out);
             else text_add(out, "%.*s", (int)length, pattern);
             separator = " ";
             pattern += length;
@@ -73,7 +73,7 @@ void scenario_print_statement(const struct scenario *s, const struct statement *
     bool has_time = statement->clause_us != 0 && (is_until || statement->clause == CLAUSE_EXPECT);
     const bool is_implied =
         is_until && statement->omits_within && statement->clause_us == SCENARIO_WAIT_US;
-    if (!is_implied && (has_time || (is_until && scenario_find(s, FORM_MANUAL) == NULL))) {
+    if (!is_implied && (has_time || (is_until && scenario_find(s, FORM_MANUAL) == nullptr))) {
         text_add(out, " within ");
         setting_print_time(statement->clause_us, out);
     }
@@ -135,12 +135,12 @@ void scenario_print(const struct scenario *s, FILE *out) {
 }
 
 char *scenario_to_text(const struct scenario *s) {
-    char *text = NULL;
+    char *text = nullptr;
     size_t size;
     FILE *out = open_memstream(&text, &size);
-    if (out == NULL) return NULL;
+    if (out == nullptr) return nullptr;
     scenario_print(s, out);
     if (fclose(out) == 0) return text;
     free(text);
-    return NULL;
+    return nullptr;
 }

@@ -14,7 +14,7 @@ void scenario_print_statement(const struct scenario *s, const struct statement *
 /* All lines. One blank separates words, and comments behind statements of adjacent lines stand
  * below each other. */
 void scenario_print(const struct scenario *s, FILE *out);
-/* Returns the same as a string that the caller frees, or NULL if there is no memory. */
+/* Returns the same as a string that the caller frees, or nullptr if there is no memory. */
 char *scenario_to_text(const struct scenario *s);
 
 #endif

@@ -93,24 +93,24 @@ struct setup setup_read(const struct scenario *s, uint64_t seed) {
 
 uint64_t setup_seed(const struct scenario *s) {
     const struct statement *seed = scenario_find(s, FORM_SEED);
-    return seed != NULL ? seed->seed : 1;
+    return seed != nullptr ? seed->seed : 1;
 }
 
 uint64_t setup_last_seed(const struct scenario *s) {
     const struct statement *kept = scenario_find(s, FORM_KEPT);
-    return setup_seed(s) + (kept != NULL && kept->seeds > 0 ? kept->seeds - 1 : 0);
+    return setup_seed(s) + (kept != nullptr && kept->seeds > 0 ? kept->seeds - 1 : 0);
 }
 
 bool setup_is_open(const struct scenario *s) {
     const struct statement *cluster = scenario_find(s, FORM_CLUSTER);
-    bool has_range = cluster != NULL && cluster->size != cluster->size_max;
-    return has_range || scenario_find(s, FORM_MANUAL) == NULL ||
-           scenario_find(s, FORM_KEPT) != NULL;
+    bool has_range = cluster != nullptr && cluster->size != cluster->size_max;
+    return has_range || scenario_find(s, FORM_MANUAL) == nullptr ||
+           scenario_find(s, FORM_KEPT) != nullptr;
 }
 
 const char *setup_node(const struct scenario *s) {
     const struct statement *node = scenario_find(s, FORM_NODE);
-    return node != NULL ? scenario_text(s, node->value) : "raft";
+    return node != nullptr ? scenario_text(s, node->value) : "raft";
 }
 
 /* ---- what nodes must be able to do ---- */

@@ -6,7 +6,7 @@
 static uint64_t draw(uint64_t seed, uint64_t subject) { return hash_words(seed, &subject, 1); }
 
 bool variation_is_wanted(const struct scenario *s, uint64_t seed) {
-    return seed != setup_seed(s) && scenario_find(s, FORM_KEPT) != NULL;
+    return seed != setup_seed(s) && scenario_find(s, FORM_KEPT) != nullptr;
 }
 
 /* The node seed also draws the commands of a state machine. That of a built-in node draws nothing else. */

@@ -31,7 +31,7 @@ struct phase {
     enum phase_id id;
     bool has_begun;
     const struct step_record *(*first_event)(
-        struct cluster *); /* Of this phase; NULL: it has none of its own. */
+        struct cluster *); /* Of this phase; nullptr: it has none of its own. */
     /* Those of the cluster when the phase began, or when it last made progress. */
     uint64_t steps, events, clock_us;
     struct {
@@ -42,7 +42,7 @@ struct phase {
     struct error_series error_series;
 };
 
-/* Handles the next event, in this phase or a later one. Returns NULL once all phases are over. */
+/* Handles the next event, in this phase or a later one. Returns nullptr once all phases are over. */
 const struct step_record *phase_step(struct phase *p, struct cluster *c);
 
 #endif

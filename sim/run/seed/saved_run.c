@@ -31,7 +31,7 @@ static void write_checks(gzFile file, check_set enabled) {
 }
 
 static void write_block(gzFile file, const char *key, const char *text) {
-    if (text == NULL) return;
+    if (text == nullptr) return;
     gzprintf(file, "%s %zu\n", key, strlen(text));
     gzputs(file, text);
 }
@@ -66,8 +66,8 @@ static void write_all(gzFile file, const struct saved_run *a) {
 static bool write_packed(int fd, const struct saved_run *a) {
     errno = 0;
     int copy = dup(fd);
-    gzFile file = copy >= 0 ? gzdopen(copy, "wb") : NULL;
-    if (file == NULL) {
+    gzFile file = copy >= 0 ? gzdopen(copy, "wb") : nullptr;
+    if (file == nullptr) {
         if (copy >= 0) close(copy);
         return false;
     }
@@ -141,7 +141,7 @@ __attribute__((format(printf, 2, 3))) static bool fail(struct reader *r, const c
     va_start(args, format);
     vsnprintf(what, sizeof what, format, args);
     va_end(args);
-    unsigned column = r->word != NULL ? (unsigned)(r->word - r->start) + 1 : 1;
+    unsigned column = r->word != nullptr ? (unsigned)(r->word - r->start) + 1 : 1;
     snprintf(r->error->text, sizeof r->error->text, "%s:%u:%u: %s", r->path, r->line, column, what);
     return false;
 }
@@ -151,30 +151,30 @@ static bool slurp(struct reader *r) {
     const size_t limit = (size_t)1 << 31;
     errno = 0;
     gzFile file = gzopen(r->path, "rb");
-    if (file == NULL) {
+    if (file == nullptr) {
         snprintf(r->error->text, sizeof r->error->text, "%s: %s", r->path, strerror(errno));
         return false;
     }
     size_t capacity = 1 << 16;
     r->text = malloc(capacity);
     int count = 0, status = Z_OK;
-    while (r->text != NULL && r->size < limit) {
+    while (r->text != nullptr && r->size < limit) {
         count = gzread(file, r->text + r->size, (unsigned)(capacity - r->size - 1));
         gzerror(file, &status); /* In zlib 1.3.2, the next read forgets a truncation. */
         if (count <= 0 || status != Z_OK) break;
         r->size += (size_t)count;
         if (capacity - r->size > 1) continue;
         char *bigger = realloc(r->text, capacity *= 2);
-        if (bigger == NULL) free(r->text);
+        if (bigger == nullptr) free(r->text);
         r->text = bigger;
     }
-    bool is_whole = gzclose(file) == Z_OK && count == 0 && status == Z_OK && r->text != NULL;
+    bool is_whole = gzclose(file) == Z_OK && count == 0 && status == Z_OK && r->text != nullptr;
     if (is_whole) {
         r->text[r->size] = 0;
         return true;
     }
     snprintf(r->error->text, sizeof r->error->text, "cannot read %s: %s", r->path,
-             r->text == NULL || r->size >= limit ? "it is too large"
+             r->text == nullptr || r->size >= limit ? "it is too large"
              : errno == EISDIR                   ? "it is a directory"
                                                  : "corrupt or truncated");
     free(r->text);
@@ -184,13 +184,13 @@ static bool slurp(struct reader *r) {
 static bool next_line(struct reader *r) {
     if (r->position >= r->size) {
         r->line++;
-        r->word = NULL;
+        r->word = nullptr;
         return fail(r, "the file is truncated; expected more lines up to 'end'");
     }
     r->start = r->word = r->text + r->position;
     r->line++;
     char *end = memchr(r->start, '\n', r->size - r->position);
-    if (end == NULL) return fail(r, "the file is truncated; expected the end of the line");
+    if (end == nullptr) return fail(r, "the file is truncated; expected the end of the line");
     *end = 0;
     r->position = (size_t)(end - r->text) + 1;
     if (strlen(r->start) == (size_t)(end - r->start)) return true;
@@ -208,7 +208,7 @@ static bool next_word(struct reader *r, const char *what, char **out) {
 }
 
 static bool next_number(struct reader *r, const char *what, uint64_t max, int base, uint64_t *out) {
-    char *word = NULL, *end;
+    char *word = nullptr, *end;
     if (!next_word(r, what, &word)) return false;
     errno = 0;
     unsigned long long value = strtoull(word, &end, base);
@@ -221,7 +221,7 @@ static bool next_number(struct reader *r, const char *what, uint64_t max, int ba
 }
 
 static bool expect_word(struct reader *r, const char *expected) {
-    char *word = NULL;
+    char *word = nullptr;
     if (!next_word(r, expected, &word)) return false;
     if (strcmp(word, expected) == 0) return true;
     r->word = word;
@@ -266,7 +266,7 @@ static bool next_is(const struct reader *r, const char *key) {
 static bool read_checks(struct reader *r, struct saved_run *a) {
     a->enabled = 0;
     while (next_is(r, "check ")) {
-        char *name = NULL;
+        char *name = nullptr;
         if (!next_line(r) || !expect_word(r, "check") || !next_word(r, "a check", &name))
             return false;
         const check_set checks = saved_run_migrate_check(name);
@@ -280,11 +280,11 @@ static bool read_checks(struct reader *r, struct saved_run *a) {
 /* Lines "option NAME VALUE". */
 static bool read_options(struct reader *r, struct option_values *options) {
     while (next_is(r, "option ")) {
-        char *name = NULL;
+        char *name = nullptr;
         if (!next_line(r) || !expect_word(r, "option") || !next_word(r, "an option", &name))
             return false;
         const char *problem = option_values_parse(options, name, r->word);
-        if (problem != NULL) return fail(r, "%s", problem);
+        if (problem != nullptr) return fail(r, "%s", problem);
     }
     return true;
 }
@@ -292,11 +292,11 @@ static bool read_options(struct reader *r, struct option_values *options) {
 /* Lines "ignore SIGNATURE". */
 static bool read_ignored(struct reader *r, struct ignored *ignored) {
     while (next_is(r, "ignore ")) {
-        char *signature = NULL;
+        char *signature = nullptr;
         if (!next_line(r) || !expect_word(r, "ignore") || !next_word(r, "a signature", &signature))
             return false;
         const char *problem = ignored_parse(ignored, signature);
-        if (problem != NULL) return fail(r, "%s", problem);
+        if (problem != nullptr) return fail(r, "%s", problem);
     }
     return true;
 }
@@ -306,10 +306,10 @@ static bool read_config(struct reader *r, struct cluster_config *config) {
     struct settings read = {0};
     saved_run_migrate_config(&read.config);
     while (!next_is(r, "option ") && !next_is(r, "ignore ") && !next_is(r, "outcome ")) {
-        char *name = NULL, invalid[200];
+        char *name = nullptr, invalid[200];
         if (!next_line(r) || !next_word(r, "a setting", &name)) return false;
         const struct config_field *field = config_find(name_migrate_setting(name));
-        if (field == NULL) {
+        if (field == nullptr) {
             r->word = name;
             return fail(r, "'%.40s' is out of place; expected one of 'raftsim list config'", name);
         }
@@ -318,11 +318,11 @@ static bool read_config(struct reader *r, struct cluster_config *config) {
     }
     *config = read.config;
     const char *problem = config_problem(config);
-    return problem == NULL || fail(r, "%s", problem);
+    return problem == nullptr || fail(r, "%s", problem);
 }
 
 static bool read_choice(struct reader *r, struct choice *out) {
-    char *name = NULL;
+    char *name = nullptr;
     uint64_t subject = 0, bound = 0, value = 0;
     if (!next_line(r) || !next_word(r, "the label of a choice", &name)) return false;
     out->label = (uint16_t)choice_label_find(name_migrate_choice(name));
@@ -344,7 +344,7 @@ static bool read_choices(struct reader *r, struct saved_run *a) {
     uint64_t count = 0;
     if (!read_number(r, "choices", r->size, 10, &count)) return false;
     a->choices.items = malloc((count + 1) * sizeof a->choices.items[0]);
-    if (a->choices.items == NULL)
+    if (a->choices.items == nullptr)
         return fail(r, "cannot read %" PRIu64 " choices: out of memory", count);
     a->choices.count = a->choices.capacity = (size_t)count;
     for (size_t i = 0; i < count; i++)
@@ -360,7 +360,7 @@ static bool read_block(struct reader *r, const char *key, char **out) {
     if (size > r->size - r->position)
         return fail(r, "the file is truncated; expected more %s", key);
     *out = strndup(r->text + r->position, (size_t)size);
-    if (*out == NULL) return fail(r, "cannot read the %s: out of memory", key);
+    if (*out == nullptr) return fail(r, "cannot read the %s: out of memory", key);
     r->position += (size_t)size;
     for (const char *c = *out; *c != 0; c++) r->line += *c == '\n';
     return true;
@@ -397,7 +397,7 @@ static bool read_bytes(struct reader *r, struct saved_run *a) {
     a->enabled = CHECK_ALL;
     a->size = r->size - head;
     a->bytes = malloc(a->size + 1);
-    if (a->bytes == NULL) return fail(r, "cannot read the input: out of memory");
+    if (a->bytes == nullptr) return fail(r, "cannot read the input: out of memory");
     memcpy(a->bytes, r->text + head, a->size);
     return true;
 }
@@ -432,15 +432,15 @@ size_t saved_run_bytes_head(const uint8_t *bytes, size_t size, struct saved_run 
     char line[sizeof a->build + sizeof a->node + 32];
     const size_t magic = strlen(magic_bytes), prefix = magic + strlen("2 ");
     const uint8_t *end = memchr(bytes, '\n', size < sizeof line ? size : sizeof line);
-    size_t length = end == NULL ? 0 : (size_t)(end - bytes);
-    if (length <= prefix || memchr(bytes, 0, length) != NULL) return 0;
+    size_t length = end == nullptr ? 0 : (size_t)(end - bytes);
+    if (length <= prefix || memchr(bytes, 0, length) != nullptr) return 0;
     memcpy(line, bytes, length);
     line[length] = 0;
     uint32_t version = (uint32_t)(line[magic] - '0');
     if (memcmp(line, magic_bytes, magic) != 0 || line[magic + 1] != ' ') return 0;
     if (version < 1 || version > SAVED_RUN_BYTES_VERSION) return 0;
     const char *implied_build = saved_run_migrate_build(version);
-    const bool has_build = implied_build == NULL;
+    const bool has_build = implied_build == nullptr;
     size_t build = has_build ? strcspn(line + prefix, " ") : 0;
     const char *node = line + prefix + build + has_build;
     if (build >= sizeof a->build || node >= line + length) return 0;

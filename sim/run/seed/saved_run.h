@@ -51,8 +51,8 @@ struct saved_run {
     char text[256];   /* One sentence. */
     uint64_t at_step, digest;
     struct choice_list choices; /* Its items are owned after saved_run_load. */
-    char *actions;              /* Text; NULL: it has none. Owned after saved_run_load. */
-    char *inputs;               /* As in real_inputs.h; NULL: it has none. Owned likewise. */
+    char *actions;              /* Text; nullptr: it has none. Owned after saved_run_load. */
+    char *inputs;               /* As in real_inputs.h; nullptr: it has none. Owned likewise. */
     bool is_bytes;          /* It has bytes instead of choices; outcome and digest are unknown. */
     uint32_t bytes_version; /* The format of the bytes. */
     uint8_t *bytes;         /* Owned after saved_run_load. */

@@ -223,7 +223,7 @@ const struct sequence sequence_table[SEQUENCE_COUNT] = {
 
 uint32_t sequence_length(const struct sequence *sequence) {
     uint32_t length = 0;
-    while (length < SEQUENCE_LENGTH_MAX && sequence->conditions[length].text != NULL) length++;
+    while (length < SEQUENCE_LENGTH_MAX && sequence->conditions[length].text != nullptr) length++;
     return length;
 }
 

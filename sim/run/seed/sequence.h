@@ -22,7 +22,7 @@ struct sequence_binding {
 struct sequence_step {
     const struct cluster *cluster;
     const struct action *action;
-    const struct packet *packet;            /* NULL: the action is about no packet. */
+    const struct packet *packet;            /* nullptr: the action is about no packet. */
     node_id node;                           /* The node that took a step; 0: none did. */
     const struct node_view *before, *after; /* That node. */
 };
@@ -32,7 +32,7 @@ struct sequence {
     /* The conditions can no longer follow each other. */
     bool (*is_lost)(const struct sequence_binding *, const struct cluster *);
     struct {
-        const char *text; /* NULL: the sequence has no such condition. */
+        const char *text; /* nullptr: the sequence has no such condition. */
         bool (*comes)(struct sequence_binding *, const struct sequence_step *);
     } conditions[SEQUENCE_LENGTH_MAX];
 };

@@ -199,12 +199,12 @@ static void add_line(const struct trace *t, const struct cluster *c, const struc
     }
 }
 
-/* `log` is NULL unless it is shown. */
+/* `log` is nullptr unless it is shown. */
 static void put_node(struct json_writer *w, enum level level, node_id id,
                      const struct trace_cell *cell, const char *log) {
     const bool has_role = level >= LEVEL_ROLE || cell->has_sent_role;
     const char *role = has_role ? performed_role_names[cell->role] : "up";
-    json_begin_object(w, NULL);
+    json_begin_object(w, nullptr);
     json_put_uint(w, "node", id);
     json_put_string(w, "role", cell->is_alive ? role : "down");
     if (has_role) json_put_uint(w, "term", cell->term);
@@ -216,7 +216,7 @@ static void put_node(struct json_writer *w, enum level level, node_id id,
     } else {
         json_put_uint(w, "applied", cell->applied);
     }
-    if (log != NULL) json_put_string(w, "entries", log);
+    if (log != nullptr) json_put_string(w, "entries", log);
     json_close(w);
 }
 
@@ -224,13 +224,13 @@ static void add_json(struct trace *t, const struct cluster *c, const struct perf
                      node_set changed_logs, struct text *line) {
     struct json_writer w = {.text = line};
     char words[WORDS_MAX];
-    json_begin_object(&w, NULL);
+    json_begin_object(&w, nullptr);
     json_put_string(&w, "type", "action");
     json_put_uint(&w, "step", c->steps);
     json_put_uint(&w, "time_us", c->clock_us);
     performed_text_alone(&t->names, c, p->action, words, sizeof words);
     json_put_string(&w, "action", words);
-    if (p->packet != NULL) {
+    if (p->packet != nullptr) {
         performed_text_packet(c, p->packet, words, sizeof words);
         json_put_string(&w, "packet", words);
     }
@@ -244,7 +244,7 @@ static void add_json(struct trace *t, const struct cluster *c, const struct perf
     json_begin_array(&w, "nodes");
     for (node_id id = 1; id <= cluster_count(c); id++) {
         t->cells[id] = cell_of(t, c, p, id);
-        const char *log = node_set_has(changed_logs, id) ? t->logs[id] : NULL;
+        const char *log = node_set_has(changed_logs, id) ? t->logs[id] : nullptr;
         if (has_column(t, id)) put_node(&w, cluster_reported_level(c), id, &t->cells[id], log);
     }
     json_close(&w);
@@ -255,7 +255,7 @@ static bool is_about(const struct trace *t, const struct cluster *c, const struc
     if (t->nodes == 0 || (a->node == 0 && a->source == 0)) return true;
     return (a->node != 0 && has_column(t, a->node)) ||
            (a->source != 0 && has_column(t, a->source)) ||
-           (c->record.effects != NULL && has_column(t, c->record.node));
+           (c->record.effects != nullptr && has_column(t, c->record.node));
 }
 
 /* The first entry that is printed shows the nodes and their logs even if nothing has changed. */
@@ -329,9 +329,9 @@ static void observe(struct observer *self, const struct cluster *c, const struct
         write_logs(t, cluster_ids(c), entry.logs);
         write_logs(t, changed_logs, entry.changed_logs);
     }
-    if (t->out != NULL) print_entry(&entry, is_first, t->out);
-    if (t->out != NULL) fflush(t->out); /* The node may end the process at any time. */
-    if (t->ring != NULL) add_to_ring(t->ring, &entry);
+    if (t->out != nullptr) print_entry(&entry, is_first, t->out);
+    if (t->out != nullptr) fflush(t->out); /* The node may end the process at any time. */
+    if (t->ring != nullptr) add_to_ring(t->ring, &entry);
 }
 
 void trace_begin(struct trace *t) { *t = (struct trace){.observer.observe = observe}; }
@@ -354,6 +354,6 @@ void trace_ring_print(const struct trace_ring *ring, FILE *out) {
 void trace_ring_put(const struct trace_ring *ring, struct json_writer *w, const char *key) {
     json_begin_array(w, key);
     for (uint64_t i = oldest_entry(ring); i < ring->count; i++)
-        json_put_raw(w, NULL, "%s", ring->entries[i % (ring->capacity + 1)].line);
+        json_put_raw(w, nullptr, "%s", ring->entries[i % (ring->capacity + 1)].line);
     json_close(w);
 }

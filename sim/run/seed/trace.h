@@ -57,8 +57,8 @@ struct trace {
     uint64_t until;          /* Nothing is written after that step; 0: no limit. */
     node_set nodes;          /* Only these nodes and their actions; 0: all. */
     bool has_logs;           /* The log of a node is shown whenever it changes. */
-    FILE *out;               /* Gets each entry at once; NULL: none. */
-    struct trace_ring *ring; /* Gets each entry; NULL: none. */
+    FILE *out;               /* Gets each entry at once; nullptr: none. */
+    struct trace_ring *ring; /* Gets each entry; nullptr: none. */
     struct operation_names names;
     bool has_begun;
     /* The nodes after the last entry. */

@@ -100,7 +100,7 @@ bool trial_phase_run(struct trial_phase *t) {
     struct phase setup = {0};
     choice_end_faults(c->choices);
     do {
-        if (phase_step(&setup, c) == NULL) return true;
+        if (phase_step(&setup, c) == nullptr) return true;
         if (!t->observe(t->context)) return false;
     } while (c->setup_awaits != 0);
     return read_absent_key(t, KV_GET) && read_absent_key(t, KV_LOCAL_GET) && replace_leader(t);

@@ -17,11 +17,11 @@ static uint64_t find_field(const struct violation *v, enum position position) {
 
 /* Equal logs explain no stall. */
 static bool do_nodes_differ(const struct cluster *c) {
-    const struct process *first = NULL;
+    const struct process *first = nullptr;
     FOR_EACH_NODE (id, cluster_ids(c)) {
         const struct process *p = &c->processes[id];
         if (!p->is_alive) continue;
-        if (first == NULL) first = p;
+        if (first == nullptr) first = p;
         if (p->applied != first->applied || p->view.commit != first->view.commit ||
             p->view.last != first->view.last || p->view.last_term != first->view.last_term)
             return true;
@@ -53,7 +53,7 @@ static node_set nodes_involved(const struct cluster *c, const struct violation *
         nodes |= node_bit((node_id)v->evidence[i].node);
     nodes &= cluster_ids(c);
     bool is_of_quorum = v->check == CHECK_COMMIT_QUORUM || v->check == CHECK_COMMITTED_DURABILITY ||
-                        violation_waiting_for(v) != NULL;
+                        violation_waiting_for(v) != nullptr;
     if (!is_of_quorum && node_set_count(nodes) > 1) return nodes;
     FOR_EACH_NODE (id, cluster_ids(c))
         if (node_set_count(nodes) < LOG_TEXT_NODES_MAX) nodes |= node_bit(id);

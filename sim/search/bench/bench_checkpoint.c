@@ -74,13 +74,13 @@ static void measure_seed(struct simulator *s, uint64_t seed, struct checkpoint_m
     struct choice_probabilities probabilities;
     struct choices choices;
     profile_draw(&request, seed, &config, &probabilities);
-    choices_random(&choices, seed, &probabilities, NULL);
+    choices_random(&choices, seed, &probabilities, nullptr);
     checks_reset(s->checks, s->enabled, &config);
     checks_observe(s->checks, s->cluster, cluster_reset(s->cluster, &config, &choices));
     for (uint64_t due = STEPS_BETWEEN; due <= STEPS; due += STEPS_BETWEEN) {
         while (s->cluster->steps < due)
             checks_observe(s->checks, s->cluster, cluster_step(s->cluster));
-        if (checks_violation(s->checks) != NULL || checks_undecided(s->checks) != NULL) return;
+        if (checks_violation(s->checks) != nullptr || checks_undecided(s->checks) != nullptr) return;
         measure_best(s, &choices, m);
     }
 }

@@ -50,7 +50,7 @@ static void draw(const struct simulator *s, uint32_t nodes, uint32_t steps, uint
                                       .log_max = s->cluster->impl->log_max};
     struct choice_probabilities probabilities;
     profile_draw(&request, seed, config, &probabilities);
-    choices_random(choices, seed, &probabilities, NULL);
+    choices_random(choices, seed, &probabilities, nullptr);
 }
 
 static void run_seed(struct simulator *s, struct step_measure *m, uint32_t steps, uint64_t seed,
@@ -150,7 +150,7 @@ void step_measure(struct simulator *s, uint32_t nodes, bool quick, struct step_m
 double step_measure_copy(size_t size) {
     enum { ITERATIONS = 20000, NODES = 16 };
     unsigned char *nodes = calloc(NODES, size);
-    if (nodes == NULL) return 0;
+    if (nodes == nullptr) return 0;
     double start = process_groups_cpu_seconds();
     for (uint32_t i = 0; i < ITERATIONS; i++) {
         memcpy(nodes + size * (i % NODES), nodes + size * ((i + 1) % NODES), size);

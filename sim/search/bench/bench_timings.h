@@ -5,7 +5,6 @@
 #ifndef BENCH_TIMINGS_H
 #define BENCH_TIMINGS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct timings {

@@ -10,7 +10,7 @@
 
 static void check_limits(void *context, const struct explorer *x) {
     struct bound_schedule *b = context;
-    if (b->simulator->heartbeat != NULL) atomic_fetch_add(b->simulator->heartbeat, 1);
+    if (b->simulator->heartbeat != nullptr) atomic_fetch_add(b->simulator->heartbeat, 1);
     b->is_over = clock_cpu_seconds(0) >= b->seconds;
     interrupt_signal = b->is_over || x->transitions >= SCHEDULE_TRANSITIONS_MAX;
 }

@@ -16,7 +16,7 @@ struct bench {
     uint32_t row, trial; /* The next trial; `trial` is detection->trials once all have started. */
     uint32_t done;
     bool has_changed;
-    const char *problem; /* NULL: there is none. */
+    const char *problem; /* nullptr: there is none. */
 };
 
 static const char *describe_os_error(void) {
@@ -44,7 +44,7 @@ static void advance(struct bench *b) {
 
 static void poll_slot(struct bench *b, struct detect_trial *t) {
     const struct detection *d = b->detection;
-    if (t->experiment == NULL) {
+    if (t->experiment == nullptr) {
         if (b->trial == d->trials) return;
         struct detect_sample *samples = detect_sample_at(d, b->row, b->trial, ORACLE_ANY);
         if (!detect_trial_start(t, &d->rows[b->row], b->trial, samples, d->has_client))
@@ -62,7 +62,7 @@ static void poll_slot(struct bench *b, struct detect_trial *t) {
 
 static bool make_slots(struct bench *b) {
     b->slots = calloc(b->detection->workers, sizeof *b->slots);
-    if (b->slots == NULL) return os_fail_allocation();
+    if (b->slots == nullptr) return os_fail_allocation();
     while (b->slot_count < b->detection->workers)
         if (!detect_trial_new(&b->slots[b->slot_count++])) return false;
     return true;
@@ -73,9 +73,9 @@ const char *detect_run(const struct detection *detection) {
     uint32_t trials = 0, pause_us = 0;
     for (uint32_t i = 0; i < detection->row_count; i++) trials += detect_trial_count(detection, i);
     if (!make_slots(&b)) b.problem = describe_os_error();
-    while (b.done < trials && !interrupt_signal && b.problem == NULL) {
+    while (b.done < trials && !interrupt_signal && b.problem == nullptr) {
         b.has_changed = false;
-        for (uint32_t i = 0; i < b.slot_count && b.problem == NULL; i++) poll_slot(&b, &b.slots[i]);
+        for (uint32_t i = 0; i < b.slot_count && b.problem == nullptr; i++) poll_slot(&b, &b.slots[i]);
         detection->progress(detection->context, b.done, trials);
         if (b.has_changed) pause_us = 0;
         else subprocess_backoff(&pause_us);

@@ -32,7 +32,7 @@ static inline struct detect_sample *detect_sample_at(const struct detection *d, 
     return &d->samples[(row * d->trials + trial) * ORACLE_COUNT + oracle];
 }
 
-/* Returns NULL, or an error message. Stops early if interrupt_signal is set. */
+/* Returns nullptr, or an error message. Stops early if interrupt_signal is set. */
 const char *detect_run(const struct detection *detection);
 
 /* The work that was needed to detect the bug in 50 % and in 90 % of the trials. A value is negative

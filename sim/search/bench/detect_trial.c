@@ -32,7 +32,7 @@ static void run_trial_seed(const struct detect_trial *t, struct simulator *s,
     struct cluster_config config;
     struct choices choices;
     struct run_result result;
-    campaign_draw(&t->experiment->campaign, out->seed, NULL, &config, &choices);
+    campaign_draw(&t->experiment->campaign, out->seed, nullptr, &config, &choices);
     run_execute(s, &config, &choices, &result);
     add_run(out, result.steps);
     out->seconds = t->seconds_before + clock_cpu_seconds(0);
@@ -147,7 +147,7 @@ static enum detect_trial_state poll_fuzzers(struct detect_trial *t) {
     bool is_running = fuzz_trial_poll(&t->fuzz);
     bool has_time = t->fuzz.cpu_seconds < t->experiment->campaign.seconds;
     if (is_running && has_time) return TRIAL_RUNNING;
-    bool is_detected = t->fuzz.finder != NULL;
+    bool is_detected = t->fuzz.finder != nullptr;
     if (!is_detected && has_time) return TRIAL_FAILED;
     t->samples[ORACLE_ANY] =
         (struct detect_sample){.is_done = true,
@@ -163,7 +163,7 @@ static enum detect_trial_state poll_fuzzers(struct detect_trial *t) {
 
 bool detect_trial_new(struct detect_trial *t) {
     *t = (struct detect_trial){.shared = shared_memory_new(sizeof *t->shared)};
-    return t->shared != NULL;
+    return t->shared != nullptr;
 }
 
 void detect_trial_free(struct detect_trial *t) {
@@ -191,7 +191,7 @@ bool detect_trial_start(struct detect_trial *t, const struct detect_experiment *
 enum detect_trial_state detect_trial_poll(struct detect_trial *t) {
     enum detect_trial_state state =
         t->experiment->method == METHOD_FUZZ ? poll_fuzzers(t) : poll_child(t);
-    if (state == TRIAL_DONE) t->experiment = NULL;
+    if (state == TRIAL_DONE) t->experiment = nullptr;
     if (state == TRIAL_RESTARTED && !start_child(t)) return TRIAL_FAILED;
     return state;
 }

@@ -55,7 +55,7 @@ struct detect_shared {
 
 /* A slot that runs one trial at a time. */
 struct detect_trial {
-    const struct detect_experiment *experiment; /* NULL: the slot is free. */
+    const struct detect_experiment *experiment; /* nullptr: the slot is free. */
     /* The rest is private. */
     struct detect_sample *samples; /* One for each oracle. */
     bool has_client;

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 
 static bool make_directory(char directory[PATH_MAX]) {
-    const char *parent = getenv("TMPDIR") != NULL ? getenv("TMPDIR") : "/tmp";
+    const char *parent = getenv("TMPDIR") != nullptr ? getenv("TMPDIR") : "/tmp";
     snprintf(directory, PATH_MAX, "%s/raftsim-XXXXXX", parent);
-    if (mkdtemp(directory) != NULL) return true;
+    if (mkdtemp(directory) != nullptr) return true;
     directory[0] = 0;
     return os_fail("mkdtemp in %s", parent);
 }

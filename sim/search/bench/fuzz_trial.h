@@ -10,7 +10,7 @@ struct fuzz_trial {
     struct fuzzer_options options; /* Those of the fuzzer that was started last. */
     struct fuzzer fuzzers[FUZZER_TARGETS];
     double cpu_seconds;          /* The sum over both fuzzers. */
-    const struct fuzzer *finder; /* The fuzzer that found a failing input; NULL: none. */
+    const struct fuzzer *finder; /* The fuzzer that found a failing input; nullptr: none. */
 };
 
 /* Returns false, with os_error set, on failure. Call fuzz_trial_stop() in either case. */

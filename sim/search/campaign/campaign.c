@@ -59,9 +59,9 @@ static bool fit_slice(struct campaign_state *s, struct slice *slice) {
     for (uint64_t seed = slice->seed; seed <= slice->last; seed += c->shards) {
         struct cluster_config config;
         struct choices choices;
-        campaign_draw(c, seed, NULL, &config, &choices);
+        campaign_draw(c, seed, nullptr, &config, &choices);
         const char *problem = config_problem(&config);
-        if (problem == NULL) continue;
+        if (problem == nullptr) continue;
         s->is_out_of_seeds = s->result->has_invalid_seed = true;
         s->result->invalid_seed = seed;
         snprintf(s->result->invalid_reason, sizeof s->result->invalid_reason, "%s", problem);
@@ -87,7 +87,7 @@ static bool next_slice(void *context, void *state) {
     if (more > left) more = left;
     slice->first = slice->seed = s->next_seed;
     slice->last = s->next_seed + more * c->shards;
-    slice->is_timed = s->watcher->time_use != NULL;
+    slice->is_timed = s->watcher->time_use != nullptr;
     s->is_out_of_seeds = left == more;
     s->next_seed = slice->last + c->shards;
     return fit_slice(s, slice);
@@ -106,7 +106,7 @@ static bool record_crash(void *context, void *state, const struct subprocess *wo
     struct choices choices;
     struct cluster_config config;
     uint64_t seed = slice->is_before_first ? slice->early_seed : slice->seed;
-    campaign_draw(c, seed, NULL, &config, &choices);
+    campaign_draw(c, seed, nullptr, &config, &choices);
     struct outcome crash = {.seed = seed, .nodes = config.nodes}, *outcome = slice_current(slice);
     supervisor_report(worker, &slice->place, &crash);
     if (slice->is_repeating) {
@@ -116,7 +116,7 @@ static bool record_crash(void *context, void *state, const struct subprocess *wo
         *outcome = crash;
     }
     slice->place = (struct cluster_place){0};
-    slice_add_run(c, slice, true, NULL, NULL);
+    slice_add_run(c, slice, true, nullptr, nullptr);
     return slice_advance(c, slice, outcome);
 }
 
@@ -133,13 +133,13 @@ static void cut_slice(void *context, void *state) {
     struct slice *slice = state;
     s->cut_time = clock_seconds();
     if (slice->is_repeating && outcome_classify(slice_current(slice)))
-        slice_add_run(s->campaign, slice, true, NULL, NULL);
+        slice_add_run(s->campaign, slice, true, nullptr, nullptr);
 }
 
 static void report_kill(void *context, const void *state, int signal_number) {
     const struct campaign_state *s = context;
     s->result->kills++;
-    if (s->watcher->killed != NULL)
+    if (s->watcher->killed != nullptr)
         s->watcher->killed(s->watcher->context, ((const struct slice *)state)->seed, signal_number);
 }
 
@@ -147,10 +147,10 @@ static void show_progress(void *context, const struct pool_task *oldest) {
     static const double progress_seconds = 0.2; /* Often enough for a progress line. */
     struct campaign_state *s = context;
     double now = clock_seconds();
-    if (now < s->progress_time || s->watcher->progress == NULL) return;
+    if (now < s->progress_time || s->watcher->progress == nullptr) return;
     s->progress_time = now + progress_seconds;
     struct tally sum = s->result->tally;
-    for (const struct pool_task *task = oldest; task != NULL; task = task->next)
+    for (const struct pool_task *task = oldest; task != nullptr; task = task->next)
         sum.runs += slice_results(task->state)->tally.runs;
     sum.runs -= s->watcher->begins_with_trial && sum.runs > 0;
     s->watcher->progress(s->watcher->context, s->campaign, &sum, now - s->start_time);
@@ -163,7 +163,7 @@ static void count_harmless(struct campaign_state *s, const struct slice *slice) 
     for (uint64_t run = 0; run < slice_results(slice)->tally.runs; run++) {
         const struct slice_harmless *h = &slice->harmless[run];
         s->result->continued += h->count > 0;
-        if (h->ignored.count > 0 && s->watcher->ignored != NULL)
+        if (h->ignored.count > 0 && s->watcher->ignored != nullptr)
             s->watcher->ignored(s->watcher->context, slice->first + run * c->shards, &h->ignored);
         for (uint32_t i = 0; i < h->count; i++)
             known_count(&c->known->entries[h->entries[i]], slice->first + run * c->shards,
@@ -173,7 +173,7 @@ static void count_harmless(struct campaign_state *s, const struct slice *slice) 
 
 static void report_ends(const struct campaign_state *s, const struct slice *slice) {
     const struct campaign_watcher *w = s->watcher;
-    for (uint64_t run = 0; w->ended != NULL && run < slice_results(slice)->tally.runs; run++)
+    for (uint64_t run = 0; w->ended != nullptr && run < slice_results(slice)->tally.runs; run++)
         if (slice->ends_us[run] != 0)
             w->ended(w->context, slice->first + run * s->campaign->shards, slice->ends_us[run]);
 }
@@ -189,13 +189,13 @@ static bool merge_finding(struct campaign_state *s, const struct slice *slice, u
     static struct outcome_origin origin;
     const struct outcome *outcome = &slice->findings[index];
     struct known_entry *known = known_find(s->campaign->known, outcome);
-    if (known != NULL || campaign_tolerates(s->campaign, &outcome->result)) {
-        if (known != NULL)
+    if (known != nullptr || campaign_tolerates(s->campaign, &outcome->result)) {
+        if (known != nullptr)
             known_count(
                 known, outcome->seed,
                 campaign_rates_kind(s->campaign, campaign_kind(s->campaign, outcome->seed)));
         else count_undecided(s->result, outcome);
-        s->result->known += known != NULL;
+        s->result->known += known != nullptr;
         s->result->tally.failures--;
         s->result->tally.steps_to_failure -= outcome->result.steps;
         return true;
@@ -254,7 +254,7 @@ static bool merge_slice(void *context, const void *state) {
     const struct slice *slice = state;
     const struct slice_results *finished = slice_results(slice);
     s->result->has_other_bytes |= slice->has_other_bytes;
-    for (int i = 0; i < TIME_PURPOSE_COUNT && s->watcher->time_use != NULL; i++)
+    for (int i = 0; i < TIME_PURPOSE_COUNT && s->watcher->time_use != nullptr; i++)
         s->watcher->time_use->seconds[i] += slice->time_use.seconds[i];
     merge_seeds(s, slice);
     count_harmless(s, slice);

@@ -58,7 +58,7 @@ struct campaign_result {
 /* The functions that campaign_run() calls: for each new finding, in the order of the seeds; for each
  * run that has ignored signatures; for each run that no finding has ended, with its virtual time;
  * for each worker that was killed from outside; and several times a
- * second with the progress. All but the first may be NULL. */
+ * second with the progress. All but the first may be nullptr. */
 struct campaign_watcher {
     void (*failed)(void *context, const struct campaign *, const struct outcome *,
                    const struct outcome_origin *);
@@ -67,7 +67,7 @@ struct campaign_watcher {
     void (*killed)(void *context, uint64_t seed, int signal_number);
     void (*progress)(void *context, const struct campaign *, const struct tally *, double seconds);
     void *context;
-    struct time_use *time_use; /* Gets the time of the workers; may be NULL. */
+    struct time_use *time_use; /* Gets the time of the workers; may be nullptr. */
     bool
         begins_with_trial; /* CAMPAIGN_TRIAL_SEED runs before the seeds, which do not include it. */
 };

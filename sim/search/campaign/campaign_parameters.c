@@ -18,13 +18,13 @@ const struct campaign_override *campaign_override_of(const struct campaign *c,
                                                      const struct config_field *field) {
     for (uint32_t i = 0; i < c->override_count; i++)
         if (c->overrides[i].field == field) return &c->overrides[i];
-    return NULL;
+    return nullptr;
 }
 
 bool campaign_turns_off(const struct campaign *c, const char *setting) {
     if (c->override_count == 0) return false;
     const struct campaign_override *set = campaign_override_of(c, config_find(setting));
-    return set != NULL && set->value == 0;
+    return set != nullptr && set->value == 0;
 }
 
 enum level campaign_level(const struct campaign *c) {
@@ -35,13 +35,13 @@ enum level campaign_level(const struct campaign *c) {
 }
 
 struct rules_off campaign_rules_off(const struct campaign *c) {
-    return c->rules_off != NULL ? *c->rules_off : rules_off_for(c->impl, campaign_level(c));
+    return c->rules_off != nullptr ? *c->rules_off : rules_off_for(c->impl, campaign_level(c));
 }
 
 bool campaign_omits_fault(const struct campaign *c, const struct opt_in_fault *fault) {
     if (!needs_allow_fault(c->impl, fault)) return false;
     const struct campaign_override *set = campaign_override_of(c, config_find(fault->field));
-    if (set != NULL) return set->value == 0;
+    if (set != nullptr) return set->value == 0;
     return !node_has(c->impl, fault->capability);
 }
 
@@ -74,10 +74,10 @@ static void avoid_even_cluster(const struct profile_request *r, struct cluster_c
 
 struct profile_request campaign_request(const struct campaign *c) {
     const struct campaign_override *tcp =
-        c->override_count > 0 ? campaign_override_of(c, config_find("tcp-model")) : NULL;
+        c->override_count > 0 ? campaign_override_of(c, config_find("tcp-model")) : nullptr;
     struct profile_request request = c->request;
     request.impl = c->impl;
-    request.has_tcp_faults = tcp != NULL ? tcp->value != TCP_SIMPLE && node_facts(c->impl)->has_tcp
+    request.has_tcp_faults = tcp != nullptr ? tcp->value != TCP_SIMPLE && node_facts(c->impl)->has_tcp
                                          : node_is_server(c->impl);
     request.hides_logs = campaign_level(c) < LEVEL_LOG;
     request.hides_roles = campaign_level(c) < LEVEL_ROLE;
@@ -87,7 +87,7 @@ struct profile_request campaign_request(const struct campaign *c) {
 }
 
 static uint64_t seed_at(const struct campaign *c, uint64_t seed) {
-    return c->picks != NULL ? c->picks[seed] : seed;
+    return c->picks != nullptr ? c->picks[seed] : seed;
 }
 
 bool campaign_is_trial(const struct campaign *c, uint64_t seed) {

@@ -36,15 +36,15 @@ struct campaign {
     /* The campaign only lists the signatures of its seeds: a run continues past every finding that
      * it can ignore. */
     bool lists_signatures;
-    /* If it is not NULL, it holds the seeds to run, and `first` and `last` are its indexes. */
+    /* If it is not nullptr, it holds the seeds to run, and `first` and `last` are its indexes. */
     const uint64_t *picks;
-    /* Findings that neither stop nor fail the campaign, which counts them here; may be NULL. */
+    /* Findings that neither stop nor fail the campaign, which counts them here; may be nullptr. */
     struct known_list *known;
     /* The rules that the shards of a merge had off, because a merge does not load the node. It is
-     * NULL in other campaigns. */
+     * nullptr in other campaigns. */
     const struct rules_off *rules_off;
     struct seed_list after; /* Each process runs these seeds first, and ignores their results. */
-    /* Observes the runs unless check_determinism is set; in shared memory, or NULL. */
+    /* Observes the runs unless check_determinism is set; in shared memory, or nullptr. */
     struct run_watch *watch;
     uint32_t override_count;
     struct campaign_override overrides[CONFIG_FIELD_COUNT]; /* No two for the same field. */
@@ -64,7 +64,7 @@ enum {
 /* Sets the node, and the fields of the request that depend on it. */
 void campaign_set_node(struct campaign *campaign, const struct node_impl *impl);
 
-/* Returns NULL if the profile draws the field. */
+/* Returns nullptr if the profile draws the field. */
 const struct campaign_override *campaign_override_of(const struct campaign *campaign,
                                                      const struct config_field *field);
 /* True if the setting has the value 0 in every run. */

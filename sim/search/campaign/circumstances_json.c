@@ -6,13 +6,13 @@
 
 static void put_set(struct json_writer *w, const char *key, uint64_t set) {
     json_begin_array(w, key);
-    FOR_EACH_NODE (member, set) json_put_uint(w, NULL, member);
+    FOR_EACH_NODE (member, set) json_put_uint(w, nullptr, member);
     json_close(w);
 }
 
 void circumstances_put(struct json_writer *w, const char *key, const struct circumstances *run) {
     if (run->involved == 0) {
-        json_put_string(w, key, NULL);
+        json_put_string(w, key, nullptr);
         return;
     }
     json_begin_object(w, key);
@@ -46,13 +46,13 @@ static uint64_t read_set(struct json_object *object, const char *key) {
 
 static void read_options(struct json_object *object, struct option_values *out) {
     uint64_t value;
-    for (struct lh_entry *at = json_members(object); at != NULL; at = at->next)
+    for (struct lh_entry *at = json_members(object); at != nullptr; at = at->next)
         if (json_number(lh_entry_v(at), &value)) option_values_set(out, lh_entry_k(at), value);
 }
 
 struct circumstances circumstances_read(struct json_object *value) {
     struct json_object *settings = json_member(value, "settings");
-    if (settings == NULL) return (struct circumstances){0};
+    if (settings == nullptr) return (struct circumstances){0};
     struct circumstances run = {.involved = read_set(value, "involved"),
                                 .voter_counts = read_set(value, "voters")};
     for (int i = 0; i < MET_COUNT; i++)

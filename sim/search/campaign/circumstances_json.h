@@ -10,7 +10,7 @@ struct json_object;
 
 /* Writes null if they are unknown. */
 void circumstances_put(struct json_writer *w, const char *key, const struct circumstances *run);
-/* They are unknown if the value is NULL, or not such an object. */
+/* They are unknown if the value is nullptr, or not such an object. */
 struct circumstances circumstances_read(struct json_object *value);
 
 #endif

@@ -10,7 +10,7 @@
  * for example by a crash that it expects. A new process costs a library little. */
 bool jobs_share_process(const struct job *jobs, size_t count) {
     for (const struct job *job = jobs; job < jobs + count; job++)
-        if (job->scenario != NULL && !program_holds_all_code(job->impl)) return false;
+        if (job->scenario != nullptr && !program_holds_all_code(job->impl)) return false;
     return true;
 }
 

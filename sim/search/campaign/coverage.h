@@ -5,7 +5,6 @@
 #ifndef COVERAGE_H
 #define COVERAGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/common/coverage_point.h"

@@ -30,7 +30,7 @@ static void jump(int signal_number, siginfo_t *info, void *context) {
 }
 
 static void set_timer(unsigned seconds) {
-    setitimer(ITIMER_VIRTUAL, &(struct itimerval){.it_value.tv_sec = seconds}, NULL);
+    setitimer(ITIMER_VIRTUAL, &(struct itimerval){.it_value.tv_sec = seconds}, nullptr);
 }
 
 /* Go turns a nil dereference into a panic, which its node reports. A jump out of the fault would
@@ -47,14 +47,14 @@ int crash_trap_call(void (*work)(void *context), void *context, unsigned seconds
     stack_t stack = {.ss_sp = signal_stack, .ss_size = sizeof signal_stack}, stack_before;
     sigaltstack(&stack, &stack_before);
     for (int i = 0; i < SIGNAL_COUNT; i++)
-        sigaction(signals[i], is_left_to_runtime(signals[i]) ? NULL : &catcher, &before[i]);
+        sigaction(signals[i], is_left_to_runtime(signals[i]) ? nullptr : &catcher, &before[i]);
     set_timer(seconds);
     int signal_number = sigsetjmp(trap, 1);
     if (signal_number == 0) work(context);
-    simulated_libc_current = NULL; /* The jump may have left a call of a node. */
+    simulated_libc_current = nullptr; /* The jump may have left a call of a node. */
     set_timer(0);
-    for (int i = 0; i < SIGNAL_COUNT; i++) sigaction(signals[i], &before[i], NULL);
-    sigaltstack(&stack_before, NULL);
+    for (int i = 0; i < SIGNAL_COUNT; i++) sigaction(signals[i], &before[i], nullptr);
+    sigaltstack(&stack_before, nullptr);
     return signal_number;
 }
 
@@ -91,18 +91,18 @@ static void watch(void *unused) {
     struct sigaction before, ticker = {.sa_handler = tick, .sa_flags = SA_RESTART | SA_ONSTACK};
     watched.thread = pthread_self();
     sigaction(SIGALRM, &ticker, &before);
-    setitimer(ITIMER_REAL, &(struct itimerval){period, period}, NULL);
+    setitimer(ITIMER_REAL, &(struct itimerval){period, period}, nullptr);
     watched.signal_number = crash_trap_call(work_watched, watched.context, 0);
     watched.is_working = false;
-    setitimer(ITIMER_REAL, &(struct itimerval){0}, NULL);
-    sigaction(SIGALRM, &before, NULL);
+    setitimer(ITIMER_REAL, &(struct itimerval){0}, nullptr);
+    sigaction(SIGALRM, &before, nullptr);
 }
 
 int crash_trap_watch(void (*work)(void *context), bool (*is_hung)(void *context), void *context) {
     watched.work = work;
     watched.is_hung = is_hung;
     watched.context = context;
-    confine_call(watch, NULL);
+    confine_call(watch, nullptr);
     return watched.signal_number;
 }
 
@@ -144,8 +144,8 @@ static int dry_run(struct checks *checks, void (*work)(void *context), void *con
                    unsigned seconds, struct crash *crash) {
     static struct dry_run *shared;
     counted.fatal = 0;
-    if (shared == NULL) shared = shared_memory_new(sizeof *shared);
-    if (shared == NULL) return 0;
+    if (shared == nullptr) shared = shared_memory_new(sizeof *shared);
+    if (shared == nullptr) return 0;
     *shared =
         (struct dry_run){.work = work, .context = context, .checks = checks, .seconds = seconds};
     struct subprocess child = {
@@ -190,7 +190,7 @@ int crash_trap_play(struct simulator *s, void (*work)(void *context), void *cont
     counted.signal = dry_run(s->checks, work, context, seconds, &dry_run_crash);
     counted.calls = &calls;
     int signal_number = crash_trap_play_unforked(s, work, context, seconds, crash);
-    c->before_call = NULL;
+    c->before_call = nullptr;
     if (counted.signal != 0) *crash = dry_run_crash;
     return signal_number;
 }

@@ -15,7 +15,7 @@ enum {
 struct investigation {
     const struct diagnosis_input *input;
     struct diagnosis *out;
-    const struct run_end *failure; /* NULL: both runs passed, so their difference is the finding. */
+    const struct run_end *failure; /* nullptr: both runs passed, so their difference is the finding. */
     bool needs_step;               /* A trial must also fail in the same step. */
     double start_time;
     uint32_t exact_matches; /* The fresh runs that reproduced the finding exactly. */
@@ -46,7 +46,7 @@ static bool is_failure(const struct investigation *v, const struct run_end *end,
  * therefore counts only if the first has passed. */
 static bool reproduces(const struct investigation *v, const struct trial_result *t, bool is_exact) {
     if (!t->has_run) return false;
-    if (v->failure == NULL) return !run_end_equals(&t->first, &t->second);
+    if (v->failure == nullptr) return !run_end_equals(&t->first, &t->second);
     return is_failure(v, t->first.signature[0] != 0 ? &t->first : &t->second, is_exact);
 }
 

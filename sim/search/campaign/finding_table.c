@@ -9,15 +9,15 @@
 struct finding_row *finding_table_find(const struct finding_table *t, const char *signature) {
     for (size_t i = 0; i < t->count; i++)
         if (strcmp(t->rows[i].signature, signature) == 0) return &t->rows[i];
-    return NULL;
+    return nullptr;
 }
 
 struct finding_row *finding_table_add(struct finding_table *t, const char *signature,
                                       uint64_t seed) {
     struct finding_row *row = finding_table_find(t, signature);
-    if (row != NULL) {
+    if (row != nullptr) {
         row->findings++;
-        return NULL;
+        return nullptr;
     }
     t->rows = exit_if_null(realloc(t->rows, (t->count + 1) * sizeof t->rows[0]));
     t->rows[t->count] = (struct finding_row){
@@ -27,7 +27,7 @@ struct finding_row *finding_table_add(struct finding_table *t, const char *signa
 
 uint64_t finding_table_count(const struct finding_table *t, const char *signature) {
     const struct finding_row *row = finding_table_find(t, signature);
-    return row != NULL ? row->findings : 0;
+    return row != nullptr ? row->findings : 0;
 }
 
 bool finding_table_has(const struct finding_table *t, const char *signature) {

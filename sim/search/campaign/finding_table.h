@@ -2,7 +2,6 @@
 #ifndef FINDING_TABLE_H
 #define FINDING_TABLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -15,7 +14,7 @@ struct finding_table {
         char *signature; /* Owned, like the other texts. */
         uint64_t findings, first_seed;
         struct harm harm; /* The result of the one search for the harm of an early warning. */
-        /* For a summary, these describe the first finding. Each may be NULL. */
+        /* For a summary, these describe the first finding. Each may be nullptr. */
         char *message, *cause;
         char *again;    /* The command that reproduces it. */
         char *report;   /* The path of its HTML report. */
@@ -23,10 +22,10 @@ struct finding_table {
     } *rows;
 };
 
-/* Returns the new row for the first finding with that signature (see outcome_signature), and else NULL. */
+/* Returns the new row for the first finding with that signature (see outcome_signature), and else nullptr. */
 struct finding_row *finding_table_add(struct finding_table *t, const char *signature,
                                       uint64_t seed);
-/* Returns NULL if no finding has the signature. */
+/* Returns nullptr if no finding has the signature. */
 struct finding_row *finding_table_find(const struct finding_table *t, const char *signature);
 bool finding_table_has(const struct finding_table *t, const char *signature);
 /* Returns the number of findings with that signature. */

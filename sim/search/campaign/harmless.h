@@ -9,13 +9,13 @@
 #include "outcome.h"
 
 struct harmless_loop {
-    const struct known_list *known; /* May be NULL. */
+    const struct known_list *known; /* May be nullptr. */
     bool ignores_all;        /* Every violation of ignored_may_be_automatic() counts as harmless. */
     struct ignored *ignored; /* Gets the signatures. */
-    /* Runs once with that list, and returns the finding. NULL ends the loop. */
+    /* Runs once with that list, and returns the finding. nullptr ends the loop. */
     const struct outcome *(*run)(void *context);
-    /* May be NULL. It is called after the list has got a signature, and returns false to end the loop.
-     * With `ignores_all`, the entry is NULL. */
+    /* May be nullptr. It is called after the list has got a signature, and returns false to end the loop.
+     * With `ignores_all`, the entry is nullptr. */
     bool (*on_ignored)(void *context, const struct known_entry *entry);
     void *context;
 };

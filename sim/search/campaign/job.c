@@ -46,7 +46,7 @@ static void run_choices(const struct job *job, struct simulator *s, struct obser
                         struct job_result *out) {
     struct choices choices = job->choices;
     s->description = &out->description;
-    if (job->campaign != NULL) slice_run_after(job->campaign, s, &(uint64_t){0});
+    if (job->campaign != nullptr) slice_run_after(job->campaign, s, &(uint64_t){0});
     s->cluster->observer = observer;
     run_execute(s, &job->config, &choices, &out->outcome.result);
     violation_name(&out->outcome.result.violation, job->named);
@@ -79,7 +79,7 @@ static struct player player;
 
 const char *job_name_of(const void *scenario, uint64_t operation) {
     text_id name = client_history_name(&player.history, operation);
-    return name == 0 ? NULL : scenario_text(scenario, name);
+    return name == 0 ? nullptr : scenario_text(scenario, name);
 }
 
 struct play_call {
@@ -123,7 +123,7 @@ static void excuse_stopped_clients(const struct job *job, const struct cluster *
                                    struct play_result *play) {
     if (!c->has_stopped_clients ||
         (play->outcome != PLAY_UNMET && play->outcome != PLAY_IMPOSSIBLE) ||
-        requirement_unmet(job->scenario, &(struct subject){.impl = job->impl}, play) != NULL)
+        requirement_unmet(job->scenario, &(struct subject){.impl = job->impl}, play) != nullptr)
         return;
     struct text t = text_begin(play->text, sizeof play->text);
     play->outcome = PLAY_UNDECIDED;
@@ -135,19 +135,19 @@ static void play_seed(const struct job *job, struct simulator *s, struct job_res
     a.options.seed = out->seed;
     a.options.observe = job->observe;
     a.options.ignored = job->ignored;
-    if (job->observer == NULL) a.options.allocated_bytes = leak_check_allocated_bytes;
+    if (job->observer == nullptr) a.options.allocated_bytes = leak_check_allocated_bytes;
     a.options.is_lenient = job->verdict != JOB_AS_WRITTEN;
     if (job->verdict == JOB_VIOLATED) a.options.awaited = 1 + job->check;
-    if (!a.options.is_lenient && scenario_find(job->scenario, FORM_DEATH) != NULL)
+    if (!a.options.is_lenient && scenario_find(job->scenario, FORM_DEATH) != nullptr)
         play_expecting_crash(&a);
     else call_player(&a);
-    if (scenario_find(job->scenario, FORM_DEATH) == NULL)
+    if (scenario_find(job->scenario, FORM_DEATH) == nullptr)
         excuse_stopped_clients(job, s->cluster, &out->play);
     if (job->verdict == JOB_VIOLATED) expect_violation(job, &out->play);
     out->runs++;
     out->ignored_harm += checks_have_ignored_harm(s->checks);
     judged_add(&out->judged,
-               &(struct judged){*checks_cases(s->checks), checks_lost_track(s->checks) != NULL,
+               &(struct judged){*checks_cases(s->checks), checks_lost_track(s->checks) != nullptr,
                                 checks_enabled(s->checks), s->cluster->config.ignored,
                                 s->cluster->level, s->cluster->has_stopped_clients});
     result_warnings_add(&out->warnings, s->cluster->results.items, s->cluster->results.count);
@@ -186,7 +186,7 @@ static void play_twice(const struct job *job, struct simulator *s, struct job_re
 
 /* `out` shows the seed and the statement in progress, in case the process dies. */
 static void play_earlier_seeds(const struct job *job, struct simulator *s, struct job_result *out) {
-    uint64_t count = job->after != NULL ? seed_list_count(job->after) : 0;
+    uint64_t count = job->after != nullptr ? seed_list_count(job->after) : 0;
     for (uint64_t i = 0; i < count; i++) {
         out->seed = seed_list_at(job->after, i);
         play_seed(job, s, out);
@@ -241,27 +241,27 @@ static void play_seeds(const struct job *job, struct simulator *s, struct observ
 /* ---- processes ---- */
 
 void job_run_in_child(const struct job *job, struct job_result *out) {
-    const bool is_scenario = job->scenario != NULL;
+    const bool is_scenario = job->scenario != nullptr;
     struct simulator s;
     struct trace trace;
     struct observer *observer = job->observer;
     supervisor_simulator_new(
         &s, job->impl, is_scenario && job->enabled == 0 ? CHECK_ALL : job->enabled, &out->place);
     if (job->passes_warning) s.warning = &out->warning;
-    if (job->trace != NULL) {
+    if (job->trace != nullptr) {
         trace = *job->trace;
         if (is_scenario) trace.names = (struct operation_names){job_name_of, job->scenario};
         trace.observer.next = observer;
         observer = &trace.observer;
     }
-    if (job->log_history != NULL) observer = log_history_begin(job->log_history, observer);
+    if (job->log_history != nullptr) observer = log_history_begin(job->log_history, observer);
     if (is_scenario) play_seeds(job, &s, observer, out);
     else run_choices(job, &s, observer, out);
     struct run_result *result = &out->outcome.result;
-    if (job->trace != NULL) trace_explain(&trace, s.cluster, &result->violation, &out->description);
+    if (job->trace != nullptr) trace_explain(&trace, s.cluster, &result->violation, &out->description);
     if (is_scenario) out->play.violation = result->violation; /* The trace has added evidence. */
-    if (job->conclude != NULL) job->conclude(job->observer, s.cluster, result);
-    if (job->machines != NULL) checks_describe_machines(s.checks, job->machines);
+    if (job->conclude != nullptr) job->conclude(job->observer, s.cluster, result);
+    if (job->machines != nullptr) checks_describe_machines(s.checks, job->machines);
     simulator_free(&s);
 }
 
@@ -293,8 +293,8 @@ static void clear_results(const struct job *job, struct job_result *r) {
     memset(r, 0, sizeof *r);
     r->seed = job->first;
     r->outcome.nodes = job->config.nodes;
-    if (job->choices.record != NULL) job->choices.record->count = 0;
-    if (job->trace != NULL && job->trace->ring != NULL) job->trace->ring->count = 0;
+    if (job->choices.record != nullptr) job->choices.record->count = 0;
+    if (job->trace != nullptr && job->trace->ring != nullptr) job->trace->ring->count = 0;
 }
 
 static bool supervise_job(const struct job *job, struct job_result *shared) {
@@ -306,7 +306,7 @@ static bool supervise_job(const struct job *job, struct job_result *shared) {
     uint32_t kills = 0;
     for (;; kills++) {
         clear_results(job, shared);
-        if (kills > 0 && job->log_history != NULL)
+        if (kills > 0 && job->log_history != nullptr)
             memset(job->log_history, 0, sizeof *job->log_history);
         if (supervisor_start(&child)) subprocess_supervise(&child);
         if (!supervisor_was_killed_externally(&child) || kills == CAMPAIGN_KILLS_MAX) break;
@@ -319,11 +319,11 @@ static bool supervise_job(const struct job *job, struct job_result *shared) {
 
 /* Nodes log only in an observed run. The history is in shared memory, so that it survives a crash. */
 bool job_run_shared(const struct job *job, struct job_result *shared) {
-    if ((job->trace == NULL && job->observer == NULL) || job->first != job->last)
+    if ((job->trace == nullptr && job->observer == nullptr) || job->first != job->last)
         return supervise_job(job, shared);
     struct job logged = *job;
     logged.log_history = shared_memory_new(sizeof *logged.log_history);
-    const bool is_done = logged.log_history != NULL && supervise_job(&logged, shared);
+    const bool is_done = logged.log_history != nullptr && supervise_job(&logged, shared);
     if (is_done && shared->has_finding)
         log_history_describe(logged.log_history, &shared->outcome.result.violation,
                              shared->outcome.place.node, &shared->description);
@@ -338,7 +338,7 @@ bool job_run(const struct job *job, struct job_result *out) {
         return true;
     }
     struct job_result *shared = shared_memory_new(sizeof *shared);
-    if (shared == NULL) return false;
+    if (shared == nullptr) return false;
     bool is_good = job_run_shared(job, shared);
     *out = *shared;
     shared_memory_free(shared, sizeof *shared);

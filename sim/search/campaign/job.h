@@ -15,7 +15,7 @@ enum job_verdict {
 };
 
 /* The observers are called in the child, so their results must reach the caller through shared memory
- * or a file. All pointers but `impl` may be NULL. */
+ * or a file. All pointers but `impl` may be nullptr. */
 struct job {
     const struct node_impl *impl;
     check_set enabled;    /* Checks. For a scenario, 0 means all. */
@@ -50,12 +50,12 @@ struct job {
     bool screens_stalls;           /* As in struct simulator. */
 };
 
-/* Returns a quiet job for the campaign's seed. `record` may be NULL. */
+/* Returns a quiet job for the campaign's seed. `record` may be nullptr. */
 struct job job_of_seed(const struct campaign *c, uint64_t seed, struct choice_list *record);
 /* Returns a quiet job for the scenario as it is written, with its own first seed. */
 struct job job_of_scenario(const struct scenario *s, const struct node_impl *impl);
 
-/* For observers of a job: returns the name that the scenario gave a client operation, or NULL. */
+/* For observers of a job: returns the name that the scenario gave a client operation, or nullptr. */
 const char *job_name_of(const void *scenario, uint64_t operation);
 
 /* Written by the child, in shared memory. */

@@ -20,8 +20,8 @@ static const char placeholder[] = "REASON";
 struct known_entry *known_add(struct known_list *list, const char *name, const char *reason) {
     for (size_t i = 0; i < list->count; i++)
         if (strcmp(list->entries[i].name, name) == 0) return &list->entries[i];
-    if (list->count == KNOWN_ENTRIES_MAX) return NULL;
-    if (list->entries == NULL)
+    if (list->count == KNOWN_ENTRIES_MAX) return nullptr;
+    if (list->entries == nullptr)
         list->entries = exit_if_null(calloc(KNOWN_ENTRIES_MAX, sizeof list->entries[0]));
     struct known_entry *entry = &list->entries[list->count++];
     entry->name = exit_if_null(strdup(name));
@@ -32,9 +32,9 @@ struct known_entry *known_add(struct known_list *list, const char *name, const c
 /* A scenario is named relative to the file. */
 static char *resolve(const char *file, const char *scenario) {
     const char *slash = strrchr(file, '/');
-    int prefix = slash == NULL || scenario[0] == '/' ? 0 : (int)(slash + 1 - file);
+    int prefix = slash == nullptr || scenario[0] == '/' ? 0 : (int)(slash + 1 - file);
     char *path;
-    return exit_if_null(asprintf(&path, "%.*s%s", prefix, file, scenario) < 0 ? NULL : path);
+    return exit_if_null(asprintf(&path, "%.*s%s", prefix, file, scenario) < 0 ? nullptr : path);
 }
 
 static bool fail(struct text *error, const char *problem) {
@@ -42,30 +42,30 @@ static bool fail(struct text *error, const char *problem) {
     return false;
 }
 
-/* Returns the text after the number, or NULL. */
+/* Returns the text after the number, or nullptr. */
 static char *parse_count(char *text, uint64_t *out) {
-    if (!isdigit((unsigned char)*text)) return NULL;
+    if (!isdigit((unsigned char)*text)) return nullptr;
     errno = 0;
     *out = strtoull(text, &text, 10);
-    return errno == 0 ? text : NULL;
+    return errno == 0 ? text : nullptr;
 }
 
 /* The options are borrowed from the text. */
 static bool parse_rate(char *text, struct known_rate *rate, struct text *error) {
     text = parse_count(text, &rate->runs);
-    text = text != NULL && *text == '/' ? parse_count(text + 1, &rate->seeds) : NULL;
-    rate->has_adversary = text != NULL && strstr(text, KNOWN_WITH_ADVERSARY) == text;
+    text = text != nullptr && *text == '/' ? parse_count(text + 1, &rate->seeds) : nullptr;
+    rate->has_adversary = text != nullptr && strstr(text, KNOWN_WITH_ADVERSARY) == text;
     if (rate->has_adversary) text += strlen(KNOWN_WITH_ADVERSARY);
     rate->options = text_trim(text);
-    bool is_whole = text != NULL && (*text == 0 || (*text == ' ' && rate->options[0] == '-'));
+    bool is_whole = text != nullptr && (*text == 0 || (*text == ' ' && rate->options[0] == '-'));
     return (is_whole && rate->seeds > 0 && rate->runs <= rate->seeds) ||
            fail(error, "invalid rate; expected RUNS/SEEDS, as --update-rates writes it");
 }
 
-/* Returns the text after the keyword, or NULL. */
+/* Returns the text after the keyword, or nullptr. */
 static char *after(char *clause, const char *keyword) {
     return strncmp(clause, keyword, strlen(keyword)) == 0 ? text_trim(clause + strlen(keyword))
-                                                          : NULL;
+                                                          : nullptr;
 }
 
 /* A scenario may have any name, even one that begins with a keyword. */
@@ -77,7 +77,7 @@ static bool names_scenario(const char *file, const char *field) {
 }
 
 static bool has_keyword(char *field) {
-    return after(field, "when ") != NULL || after(field, "rate ") != NULL ||
+    return after(field, "when ") != nullptr || after(field, "rate ") != nullptr ||
            strcmp(field, "harmless") == 0;
 }
 
@@ -85,10 +85,10 @@ static bool has_keyword(char *field) {
 static bool parse_clause(char *clause, unsigned index, struct known_entry *e, struct text *error) {
     static const char twice[] = "the entry has two clauses of the same kind";
     char *conditions = after(clause, "when "), *rate = after(clause, "rate ");
-    if (conditions != NULL)
+    if (conditions != nullptr)
         return e->conditions.count > 0 ? fail(error, twice)
                                        : conditions_parse(conditions, &e->conditions, error);
-    if (rate != NULL) {
+    if (rate != nullptr) {
         e->rate_field = index;
         return e->rate.seeds > 0 ? fail(error, twice) : parse_rate(rate, &e->rate, error);
     }
@@ -119,7 +119,7 @@ static bool parse_first_clause(char *field, struct known_entry *e) {
     struct known_entry parsed = *e;
     bool is_clause = has_keyword(field) && parse_clause(field, 1, &parsed, &error);
     if (is_clause) *e = parsed;
-    e->has_doubtful_reason = after(field, "when ") != NULL && e->conditions.count == 0;
+    e->has_doubtful_reason = after(field, "when ") != nullptr && e->conditions.count == 0;
     return is_clause;
 }
 
@@ -128,10 +128,10 @@ static bool parse_first_clause(char *field, struct known_entry *e) {
 static bool parse_fields(const char *file, char *line, struct known_entry *e, struct text *error) {
     static const char too_many[] = "besides a reason and a scenario, each field is 'when "
                                    "CONDITIONS', 'rate RUNS/SEEDS' or 'harmless'";
-    char *texts[2] = {NULL, NULL};
+    char *texts[2] = {nullptr, nullptr};
     size_t count = 0;
     e->reason = text_trim(strsep(&line, "|"));
-    for (unsigned index = 2; line != NULL; index++) {
+    for (unsigned index = 2; line != nullptr; index++) {
         char *field = text_trim(strsep(&line, "|"));
         if (has_keyword(field) && !(index == 2 && names_scenario(file, field))) {
             if (!parse_clause(field, index, e, error)) return false;
@@ -140,7 +140,7 @@ static bool parse_fields(const char *file, char *line, struct known_entry *e, st
             texts[count++] = field;
         }
     }
-    bool is_clause = e->reason != NULL && parse_first_clause(e->reason, e);
+    bool is_clause = e->reason != nullptr && parse_first_clause(e->reason, e);
     if (e->has_doubtful_reason && !is_prose(after(e->reason, "when ")))
         return parse_clause(e->reason, 1, e, error); /* It names the misspelt condition. */
     bool has_later_reason =
@@ -148,7 +148,7 @@ static bool parse_fields(const char *file, char *line, struct known_entry *e, st
     if (count == 2 && !has_later_reason) return fail(error, too_many);
     if (has_later_reason) e->reason = texts[0];
     e->scenario = texts[has_later_reason];
-    if (e->reason == NULL || e->reason[0] == 0 || strcmp(e->reason, placeholder) == 0)
+    if (e->reason == nullptr || e->reason[0] == 0 || strcmp(e->reason, placeholder) == 0)
         return fail(error, "the entry needs a reason after '|', such as a link to the bug report");
     return true;
 }
@@ -173,7 +173,7 @@ static bool add_entry(struct known_list *list, const struct known_entry *parsed,
             return fail(error, "an earlier entry has the same pattern, and accepts all that this "
                                "one would");
     struct known_entry *entry = known_add(list, name, parsed->reason);
-    if (entry == NULL) return fail(error, "more than 1000 entries");
+    if (entry == nullptr) return fail(error, "more than 1000 entries");
     entry->pattern = exit_if_null(strdup(parsed->pattern));
     entry->migration = known_migrate(entry->pattern);
     entry->conditions = parsed->conditions;
@@ -183,7 +183,7 @@ static bool add_entry(struct known_list *list, const struct known_entry *parsed,
     entry->rate_field = parsed->rate_field;
     entry->rate = parsed->rate;
     if (parsed->rate.seeds > 0) entry->rate.options = copy_options(parsed->rate.options);
-    if (parsed->scenario != NULL) entry->scenario = resolve(list->path, parsed->scenario);
+    if (parsed->scenario != nullptr) entry->scenario = resolve(list->path, parsed->scenario);
     return true;
 }
 
@@ -194,9 +194,9 @@ static bool add_line(struct known_list *list, char *line, unsigned number, struc
     e.pattern = text_trim(strsep(&line, "|"));
     const char *problem = pattern_problem(e.pattern);
     /* A valid pattern may have spaces too, in the site of a crash. */
-    if (problem != NULL && strpbrk(e.pattern, " \t") != NULL)
+    if (problem != nullptr && strpbrk(e.pattern, " \t") != nullptr)
         text_add(error, "the pattern has a space or a tab, but only '|' separates fields: ");
-    if (problem != NULL) return fail(error, problem);
+    if (problem != nullptr) return fail(error, problem);
     return parse_fields(list->path, line, &e, error) && add_entry(list, &e, error);
 }
 
@@ -206,7 +206,7 @@ bool known_load(struct known_list *list, const char *path, struct text *error) {
     size_t size;
     *list = (struct known_list){.path = path};
     char *text = text_file_read(path, KNOWN_FILE_MAX, &size, &t);
-    if (text == NULL) {
+    if (text == nullptr) {
         text_add(error, "cannot open %s: %s", path, cause);
         return false;
     }
@@ -236,27 +236,27 @@ void known_free(struct known_list *list) {
 
 /* An entry that comes from the result of a shard has only a count, and no pattern. */
 bool known_matches(const struct known_entry *entry, const char *signature) {
-    if (entry->pattern == NULL) return false;
+    if (entry->pattern == nullptr) return false;
     return pattern_matches(entry->pattern, signature) ||
            known_migration_matches(&entry->migration, entry->pattern, signature);
 }
 
 bool known_accepts(const struct known_entry *entry, const char *signature,
                    const struct circumstances *run) {
-    return known_matches(entry, signature) && conditions_unmet(&entry->conditions, run) == NULL;
+    return known_matches(entry, signature) && conditions_unmet(&entry->conditions, run) == nullptr;
 }
 
 struct known_entry *known_find_signature(const struct known_list *list, const char *signature,
                                          const struct circumstances *run) {
-    for (size_t i = 0; list != NULL && i < list->count; i++)
+    for (size_t i = 0; list != nullptr && i < list->count; i++)
         if (known_accepts(&list->entries[i], signature, run)) return &list->entries[i];
-    return NULL;
+    return nullptr;
 }
 
 struct known_entry *known_find(const struct known_list *list, const struct outcome *outcome) {
     char signature[OUTCOME_SIGNATURE_MAX];
     if (outcome->kind == OUTCOME_ABORTED && outcome_signal_is_external(outcome->signal))
-        return NULL;
+        return nullptr;
     outcome_signature(outcome, signature);
     return known_find_signature(list, signature, &outcome->result.circumstances);
 }
@@ -264,22 +264,22 @@ struct known_entry *known_find(const struct known_list *list, const struct outco
 struct known_entry *known_find_harmless(const struct known_list *list,
                                         const struct outcome *outcome) {
     struct known_entry *entry =
-        outcome->kind == OUTCOME_VIOLATED ? known_find(list, outcome) : NULL;
-    return entry != NULL && entry->is_harmless ? entry : NULL;
+        outcome->kind == OUTCOME_VIOLATED ? known_find(list, outcome) : nullptr;
+    return entry != nullptr && entry->is_harmless ? entry : nullptr;
 }
 
 bool known_has_signature(const struct known_list *list, const char *signature) {
-    for (size_t i = 0; list != NULL && i < list->count; i++)
+    for (size_t i = 0; list != nullptr && i < list->count; i++)
         if (known_matches(&list->entries[i], signature)) return true;
     return false;
 }
 
 void known_explain(const struct known_list *list, const char *signature,
                    const struct circumstances *run, struct text *out) {
-    for (size_t i = 0; list != NULL && i < list->count; i++) {
+    for (size_t i = 0; list != nullptr && i < list->count; i++) {
         const struct known_entry *entry = &list->entries[i];
         const struct condition *unmet = conditions_unmet(&entry->conditions, run);
-        if (!known_matches(entry, signature) || unmet == NULL) continue;
+        if (!known_matches(entry, signature) || unmet == nullptr) continue;
         text_add_printable(out, list->path);
         text_add(out, ":%u needs '%s': ", entry->line, unmet->text);
         condition_explain(unmet, run, out);
@@ -301,23 +301,23 @@ bool known_has_other_cause(const struct known_list *list, const struct known_ent
                            const char *signature, const struct circumstances *original,
                            const struct circumstances *shrunk) {
     if (!entry->is_excessive && !known_needs_shrinking(entry)) return false;
-    if (shrunk->involved == 0 || known_find_signature(list, signature, shrunk) != NULL)
+    if (shrunk->involved == 0 || known_find_signature(list, signature, shrunk) != nullptr)
         return false;
     struct circumstances run = *shrunk;
     run.config = original->config;
     run.config.options = shrunk->config.options;
-    return entry->is_excessive || conditions_unmet(&entry->conditions, &run) != NULL;
+    return entry->is_excessive || conditions_unmet(&entry->conditions, &run) != nullptr;
 }
 
 /* An entry from the result of a shard has only its name, which begins with its pattern. */
 check_set known_violated_checks(const struct known_list *list) {
     check_set checks = 0;
-    for (size_t i = 0; list != NULL && i < list->count; i++) {
+    for (size_t i = 0; list != nullptr && i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
         if (e->count == 0 && !e->is_reproduced) continue;
         const char *conditions = strstr(e->name, " when ");
         char *pattern = exit_if_null(strndup(
-            e->name, conditions != NULL ? (size_t)(conditions - e->name) : strlen(e->name)));
+            e->name, conditions != nullptr ? (size_t)(conditions - e->name) : strlen(e->name)));
         struct known_migration renamed = known_migrate(pattern);
         checks |= pattern_check(pattern);
         for (size_t p = 0; p < renamed.pattern_count; p++)
@@ -348,7 +348,7 @@ bool known_suggest(const char *signature, const struct circumstances *const runs
                    struct text *out) {
     char conditions[CONDITIONS_MAX * CONDITION_TEXT_SIZE];
     struct text proposed = text_begin(conditions, sizeof conditions);
-    if (pattern_problem(signature) != NULL) return false;
+    if (pattern_problem(signature) != nullptr) return false;
     for (const char *at = signature; *at != 0; at++) {
         bool is_lost = *at == '|' || text_is_unsafe(signature, at) || (*at == ' ' && at[1] == 0);
         text_add(out, "%c", is_lost ? '*' : *at);

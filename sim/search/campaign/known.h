@@ -33,7 +33,7 @@ struct known_entry {
     char *name; /* Unique: the pattern, and any conditions after " when ". */
     char *pattern, *reason;
     struct known_migration migration;
-    char *scenario; /* Relative to the working directory. NULL: there is none. */
+    char *scenario; /* Relative to the working directory. nullptr: there is none. */
     struct conditions conditions;
     struct known_rate rate;
     bool is_harmless; /* Its findings do not end their runs (ignored.h). */
@@ -53,10 +53,10 @@ struct known_entry {
 
 /* An empty list is all zeros. */
 struct known_list {
-    const char *path; /* Borrowed; NULL: no file was loaded. */
+    const char *path; /* Borrowed; nullptr: no file was loaded. */
     struct known_entry *entries;
     size_t count;
-    /* The options of the present campaign that affect its runs, and so the rates. Owned; NULL: they
+    /* The options of the present campaign that affect its runs, and so the rates. Owned; nullptr: they
      * are unknown. */
     char *options;
 };
@@ -66,18 +66,18 @@ struct known_list {
 bool known_load(struct known_list *list, const char *path, struct text *error);
 void known_free(struct known_list *list);
 
-/* Returns the entry with that name, which is added if it is new; NULL: the list is full. */
+/* Returns the entry with that name, which is added if it is new; nullptr: the list is full. */
 struct known_entry *known_add(struct known_list *list, const char *name, const char *reason);
 
 /* True if a pattern of the entry matches, whatever its conditions. */
 bool known_matches(const struct known_entry *entry, const char *signature);
 bool known_accepts(const struct known_entry *entry, const char *signature,
                    const struct circumstances *run);
-/* Return the first entry of the file that accepts the finding, or NULL. The list may be NULL. */
+/* Return the first entry of the file that accepts the finding, or nullptr. The list may be nullptr. */
 struct known_entry *known_find_signature(const struct known_list *list, const char *signature,
                                          const struct circumstances *run);
 struct known_entry *known_find(const struct known_list *list, const struct outcome *outcome);
-/* Returns the entry that accepts the finding if it lets the run continue, or else NULL. */
+/* Returns the entry that accepts the finding if it lets the run continue, or else nullptr. */
 struct known_entry *known_find_harmless(const struct known_list *list,
                                         const struct outcome *outcome);
 /* True if the pattern of an entry matches, whatever its conditions. */
@@ -92,7 +92,7 @@ bool known_needs_shrinking(const struct known_entry *entry);
 bool known_has_other_cause(const struct known_list *list, const struct known_entry *entry,
                            const char *signature, const struct circumstances *original,
                            const struct circumstances *shrunk);
-/* Returns the checks that accepted findings may have violated. The list may be NULL. */
+/* Returns the checks that accepted findings may have violated. The list may be nullptr. */
 check_set known_violated_checks(const struct known_list *list);
 
 /* Counts the run of that seed for the entry. Call it at most once for each run. */

@@ -23,7 +23,7 @@ static bool parse_event(const char *name, struct condition *c, struct text *erro
     return false;
 }
 
-/* Returns the text after the operator, or NULL. */
+/* Returns the text after the operator, or nullptr. */
 static const char *parse_comparison(const char *text, enum comparison *out) {
     static const char *const operators[] = {[COMPARE_EQUAL] = "=",
                                             [COMPARE_UNEQUAL] = "!=",
@@ -32,7 +32,7 @@ static const char *parse_comparison(const char *text, enum comparison *out) {
     for (*out = COMPARE_EQUAL; *out <= COMPARE_AT_LEAST; ++*out)
         if (strncmp(text, operators[*out], strlen(operators[*out])) == 0)
             return text + strlen(operators[*out]);
-    return NULL;
+    return nullptr;
 }
 
 static bool is_by_node(const struct condition *c) {
@@ -76,8 +76,8 @@ static bool parse_option(const char *name, const char *value, struct condition *
     c->kind = CONDITION_OPTION;
     c->value = parsed.items[0].value;
     memcpy(c->option, parsed.items[0].name, sizeof c->option);
-    if (problem != NULL) text_add(error, "it names no setting, and as an option: %s", problem);
-    return problem == NULL;
+    if (problem != nullptr) text_add(error, "it names no setting, and as an option: %s", problem);
+    return problem == nullptr;
 }
 
 static bool parse_subject(const char *text, struct condition *c, struct text *error) {
@@ -86,13 +86,13 @@ static bool parse_subject(const char *text, struct condition *c, struct text *er
     if (text[length] == 0) return parse_event(text, c, error);
     snprintf(name, sizeof name, "%.*s", (int)length, text);
     const char *value = parse_comparison(text + length, &c->compare);
-    if (value == NULL || strchr(text, ' ') != NULL) {
+    if (value == nullptr || strchr(text, ' ') != nullptr) {
         text_add(error, "expected a name, one of = != <= >=, and a value, without spaces");
         return false;
     }
     if (strcmp(name, "voters") == 0) return parse_voters(value, c, error);
     c->field = config_find(name_migrate_setting(name));
-    return c->field != NULL ? parse_setting(value, c, error) : parse_option(name, value, c, error);
+    return c->field != nullptr ? parse_setting(value, c, error) : parse_option(name, value, c, error);
 }
 
 static bool parse_condition(struct condition *c, struct text *error) {
@@ -116,7 +116,7 @@ bool conditions_parse(const char *text, struct conditions *out, struct text *err
         struct condition *c = &out->items[out->count++];
         text += strspn(text, " \t");
         size_t end = strcspn(text, ","), length = end;
-        while (length > 0 && strchr(" \t", text[length - 1]) != NULL) length--;
+        while (length > 0 && strchr(" \t", text[length - 1]) != nullptr) length--;
         snprintf(c->text, sizeof c->text, "%.*s", (int)length, text);
         if (length >= sizeof c->text) text_add(&t, "it is too long");
         if (t.length > 0 || !parse_condition(c, &t)) {
@@ -135,7 +135,7 @@ bool conditions_fit_node(const struct conditions *conditions, const struct node_
         if (c->kind != CONDITION_OPTION) continue;
         const struct host_option *option = declared_option_find(impl, c->option);
         bool is_bound = c->compare == COMPARE_AT_MOST || c->compare == COMPARE_AT_LEAST;
-        if (option != NULL &&
+        if (option != nullptr &&
             (is_bound || declared_option_position(option, c->value) < option->count))
             continue;
         text_add(error,
@@ -199,7 +199,7 @@ const struct condition *conditions_unmet(const struct conditions *conditions,
                                          const struct circumstances *run) {
     for (uint32_t i = 0; i < conditions->count; i++)
         if (!holds(&conditions->items[i], run)) return &conditions->items[i];
-    return NULL;
+    return nullptr;
 }
 
 /* ---- explaining ---- */

@@ -36,7 +36,7 @@ bool conditions_fit_node(const struct conditions *conditions, const struct node_
                          struct text *error);
 void conditions_print(const struct conditions *conditions, struct text *out);
 
-/* Returns the first condition that does not hold, or NULL. None holds in unknown circumstances. */
+/* Returns the first condition that does not hold, or nullptr. None holds in unknown circumstances. */
 const struct condition *conditions_unmet(const struct conditions *conditions,
                                          const struct circumstances *run);
 /* Adds what the run had instead, such as "the run had 3, 4 voters". */

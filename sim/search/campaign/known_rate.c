@@ -55,7 +55,7 @@ double known_rate_probability(const struct known_rate *rate, uint64_t runs, uint
     return tail / (tail + rest);
 }
 
-/* Returns why the campaign is no fair sample, or NULL. Each seed has its own kind of run,
+/* Returns why the campaign is no fair sample, or nullptr. Each seed has its own kind of run,
  * so a shard or a few seeds may lack some kinds. */
 static const char *find_obstacle(const struct campaign *c, const struct campaign_result *r) {
     enum { SEEDS_MIN = 16 };
@@ -64,16 +64,16 @@ static const char *find_obstacle(const struct campaign *c, const struct campaign
         return "the campaign is incomplete";
     if (r->findings > 0 && !c->keep_going) return "the campaign stopped at a finding";
     if (r->tally.runs < SEEDS_MIN) return "the campaign has fewer than 16 runs";
-    return NULL;
+    return nullptr;
 }
 
 static bool rate_applies(const struct known_list *list, const struct known_entry *entry) {
-    return entry->rate.seeds > 0 && list->options != NULL &&
+    return entry->rate.seeds > 0 && list->options != nullptr &&
            strcmp(entry->rate.options, list->options) == 0;
 }
 
 static const char *name_options(const char *options) {
-    if (options == NULL) return "unknown options";
+    if (options == nullptr) return "unknown options";
     return options[0] != 0 ? options : "the default options";
 }
 
@@ -83,7 +83,7 @@ bool known_rates_are_testable(const struct campaign *c, const struct campaign_re
     const char *obstacle = find_obstacle(c, r);
     for (size_t i = 0; i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
-        if (obstacle != NULL) {
+        if (obstacle != nullptr) {
             if (e->rate.seeds > 0 && e->count > 0 && c->shards == 1 && r->findings == 0)
                 verdict_note(v, "the rates of known findings are not checked: %s", obstacle);
             continue;
@@ -94,7 +94,7 @@ bool known_rates_are_testable(const struct campaign *c, const struct campaign_re
                      name_options(e->rate.options), name_options(list->options));
         break;
     }
-    return obstacle == NULL;
+    return obstacle == nullptr;
 }
 
 bool known_rate_is_exceeded(const struct known_list *list, const struct known_entry *entry,
@@ -160,7 +160,7 @@ void known_rates_note_unrated(const struct known_list *list, struct verdict *v) 
 
 /* Returns the length without the blanks at the end. */
 static size_t trimmed_length(const char *text, size_t length) {
-    while (length > 0 && strchr(" \t", text[length - 1]) != NULL) length--;
+    while (length > 0 && strchr(" \t", text[length - 1]) != nullptr) length--;
     return length;
 }
 
@@ -168,7 +168,7 @@ static size_t trimmed_length(const char *text, size_t length) {
 static void add_rated_line(const char *line, unsigned rate_field, const char *rate,
                            struct text *out) {
     unsigned index = 0;
-    for (const char *bar = strchr(line, '|'); bar != NULL; bar = strchr(bar + 1, '|')) {
+    for (const char *bar = strchr(line, '|'); bar != nullptr; bar = strchr(bar + 1, '|')) {
         if (++index != rate_field) continue;
         const char *field = bar + 1 + strspn(bar + 1, " \t");
         text_add(out, "%.*s%s%s", (int)(field - line), line, rate,
@@ -200,7 +200,7 @@ static bool copy_file(const struct known_list *list, const struct known_list *no
     struct text unused = text_begin(line, sizeof line);
     size_t size, next = 0;
     char *text = text_file_read(list->path, KNOWN_FILE_MAX, &size, &unused);
-    if (text == NULL) return false;
+    if (text == nullptr) return false;
     const char *copied = text;
     bool is_good = true;
     for (struct text_lines l = text_lines_begin(text, size); is_good && text_lines_next(&l);) {
@@ -237,7 +237,7 @@ static void rewrite(const struct known_list *list, struct known_sample sample, s
         text_add(error, "the campaign ran with other entries than %s has now", list->path);
     } else if (is_loaded) {
         FILE *out = store_open(&store, list->path, STORE_UPDATE, &store_error);
-        if (out == NULL ||
+        if (out == nullptr ||
             !store_close(&store, out, copy_file(list, &now, sample, out), &store_error))
             text_add(error, "%s", store_error.text);
     }
@@ -249,11 +249,11 @@ void known_rates_update(const struct campaign *c, const struct campaign_result *
     char cause[2 * PATH_MAX];
     struct text error = text_begin(cause, sizeof cause);
     const char *obstacle = find_obstacle(c, r);
-    if (c->known->options == NULL)
+    if (c->known->options == nullptr)
         obstacle = "the results do not record the options of their campaign";
-    if (obstacle != NULL) text_add(&error, "%s", obstacle);
+    if (obstacle != nullptr) text_add(&error, "%s", obstacle);
     else rewrite(c->known, known_rate_sample(c, &r->tally), &error);
     if (error.length == 0) return;
-    verdict_add(v, obstacle != NULL ? EXIT_UNREACHED : EXIT_INTERNAL, "rate",
+    verdict_add(v, obstacle != nullptr ? EXIT_UNREACHED : EXIT_INTERNAL, "rate",
                 "--update-rates: the file was not changed: %s", cause);
 }

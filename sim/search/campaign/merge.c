@@ -58,7 +58,7 @@ static bool is_one_campaign(struct merge *m) {
     for (size_t i = 0; i < m->finding_count && m->shard_count > 0; i++) {
         const char *build = m->findings[i].build;
         const char *expected = json_member_text(m->shards[0].record, "build");
-        if (build != NULL && expected != NULL && strcmp(build, expected) == 0) continue;
+        if (build != nullptr && expected != nullptr && strcmp(build, expected) == 0) continue;
         verdict_add(&m->verdict, EXIT_USAGE, "input",
                     "seed %" PRIu64 " failed in a different build than the one that wrote %s",
                     m->findings[i].seed, m->shards[0].file);
@@ -84,7 +84,7 @@ static void shorten_stems(struct merge *m) {
     for (size_t i = 0; i < m->finding_count; i++) {
         struct listed_finding *f = &m->findings[i];
         if (f->check == CHECK_COUNT) continue;
-        if (first[f->check] == NULL) first[f->check] = f->signature;
+        if (first[f->check] == nullptr) first[f->check] = f->signature;
         if (strcmp(first[f->check], f->signature) == 0)
             f->stem[strlen(check_table[f->check].name)] = 0;
     }
@@ -101,8 +101,8 @@ static void sort_findings(struct merge *m) {
     qsort(m->findings, m->finding_count, sizeof m->findings[0], compare_findings);
     for (size_t i = 0; i < m->finding_count; i++) {
         struct listed_finding *f = &m->findings[i],
-                              *last = kept > 0 ? &m->findings[kept - 1] : NULL;
-        bool is_duplicate = last != NULL && last->seed == f->seed &&
+                              *last = kept > 0 ? &m->findings[kept - 1] : nullptr;
+        bool is_duplicate = last != nullptr && last->seed == f->seed &&
                             strcmp(last->signature, f->signature) == 0 && !is_of_trial(m, f);
         if (is_duplicate) listed_finding_free(f);
         else m->findings[kept++] = *f;
@@ -113,7 +113,7 @@ static void sort_findings(struct merge *m) {
 /* A sample without the adversary's runs leaves out none. */
 static bool is_rated(const struct merge *m, const struct listed_finding *f) {
     enum profile kind;
-    return m->result.tally.counts[COVERAGE_ADVERSARY] == 0 || f->profile == NULL ||
+    return m->result.tally.counts[COVERAGE_ADVERSARY] == 0 || f->profile == nullptr ||
            !profile_find(f->profile, &kind) || campaign_rates_kind(&m->campaign, kind);
 }
 
@@ -129,7 +129,7 @@ static void match_entry(const struct known_list *list, struct listed_finding *p)
 static bool is_accepted(struct merge *m, struct listed_finding *p) {
     const struct known_list *list = m->input->known;
     struct merged_finding f;
-    if (p->known == NULL) return false;
+    if (p->known == nullptr) return false;
     merged_finding_load(&f, p);
     p->has_other_cause = known_has_other_cause(list, p->known, f.signature,
                                                &f.outcome.result.circumstances, &f.shrunk);
@@ -142,19 +142,19 @@ static bool is_accepted(struct merge *m, struct listed_finding *p) {
 /* A campaign tests only some runs of an entry too, so one tested run is enough to avoid a warning. */
 static void report_untested(struct merge *m, const struct known_entry *entry) {
     const struct known_list *list = m->input->known;
-    const struct listed_finding *untested = NULL;
+    const struct listed_finding *untested = nullptr;
     bool is_tested = false;
     for (const struct listed_finding *f = m->findings; f < m->findings + m->finding_count; f++) {
         if (f->known != entry) continue;
         if (f->is_shrunk) is_tested = true;
-        else if (untested == NULL) untested = f;
+        else if (untested == nullptr) untested = f;
     }
-    if (untested != NULL && is_tested)
+    if (untested != nullptr && is_tested)
         verdict_note(&m->verdict,
                      "%s:%u: the runs that no shard has shrunk, such as seed %" PRIu64
                      ", may have met its conditions by accident",
                      list->path, entry->line, untested->seed);
-    else if (untested != NULL)
+    else if (untested != nullptr)
         verdict_add(&m->verdict, EXIT_PASSED, "known-conditions",
                     "%s:%u: no shard has shrunk a run of %s, so a new bug may have met its "
                     "conditions by accident, as in seed %" PRIu64 "; give --known to the shards",
@@ -189,7 +189,7 @@ static void accept_known(struct merge *m) {
 }
 
 bool merge_has_base(const struct merge *m) {
-    return m->shard_count > 0 && json_member(m->shards[0].record, "base") != NULL;
+    return m->shard_count > 0 && json_member(m->shards[0].record, "base") != nullptr;
 }
 
 size_t merge_group(const struct merge *m, size_t begin, const struct listed_finding **shortest) {
@@ -267,7 +267,7 @@ static void check_records(struct merge *m, const struct merged_shard *summary) {
 
 static void add_capabilities(struct merge *m, struct json_object *record) {
     struct json_object *declared = json_member(record, "capabilities");
-    for (size_t i = 0; i < CAPABILITY_COUNT && declared != NULL; i++) {
+    for (size_t i = 0; i < CAPABILITY_COUNT && declared != nullptr; i++) {
         uint64_t runs;
         if (!json_number(json_member(declared, capability_table[i].json_key), &runs)) continue;
         m->facts.capabilities |= capability_table[i].flag;
@@ -302,16 +302,16 @@ static void add_cases(struct json_object *record, struct campaign_result *r) {
 
 static void add_kinds(struct json_object *record, struct tally *t) {
     struct json_object *kinds = json_member(record, "kinds");
-    for (int i = 0; i < PROFILE_COUNT && kinds != NULL; i++) {
+    for (int i = 0; i < PROFILE_COUNT && kinds != nullptr; i++) {
         struct json_object *counts = json_member(kinds, profile_table[i].name);
-        if (counts == NULL) continue;
+        if (counts == nullptr) continue;
         t->kinds[i].runs += number_member(counts, "runs");
         t->kinds[i].findings += number_member(counts, "findings");
         t->kinds[i].reached += number_member(counts, "reached");
         struct json_object *aim = json_member(counts, "aim");
         for (size_t at = 0; at < json_length(aim); at++) {
             const char *name = json_text(json_element(aim, at));
-            for (uint32_t p = 0; name != NULL && p < profile_table[i].aim_count; p++)
+            for (uint32_t p = 0; name != nullptr && p < profile_table[i].aim_count; p++)
                 if (strcmp(name, coverage_point_name(profile_table[i].aim[p])) == 0)
                     t->kinds[i].aim |= 1u << p;
         }
@@ -323,7 +323,7 @@ static bool add_counts(struct json_object *record, struct tally *t) {
     struct json_object *counts = json_member(record, "sometimes"),
                        *sequences = json_member(record, "sequences");
     size_t known = 0, names = 0;
-    for (struct lh_entry *at = json_members(counts); at != NULL; at = at->next) names++;
+    for (struct lh_entry *at = json_members(counts); at != nullptr; at = at->next) names++;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) {
         uint64_t count;
         if (!json_number(json_member(counts, coverage_point_name((enum coverage_point)i)), &count))
@@ -331,9 +331,9 @@ static bool add_counts(struct json_object *record, struct tally *t) {
         t->counts[i] += count;
         known++;
     }
-    for (int i = 0; i < SEQUENCE_COUNT && sequences != NULL; i++) {
+    for (int i = 0; i < SEQUENCE_COUNT && sequences != nullptr; i++) {
         struct json_object *sequence = json_member(sequences, sequence_table[i].name);
-        if (sequence == NULL) return false;
+        if (sequence == nullptr) return false;
         uint64_t most = number_member(sequence, "reached");
         t->completions[i] += number_member(sequence, "told");
         if (most > t->most[i]) t->most[i] = most;
@@ -356,7 +356,7 @@ static void check_end(struct merge *m, const struct merged_shard *summary, const
                     " runs; run it again with --shard %" PRIu64 "/%u",
                     summary->file, summary->shard, ended, summary->runs, summary->shard,
                     m->campaign.shards);
-    } else if (!is_stopped && covered != NULL && !json_is_true(covered)) {
+    } else if (!is_stopped && covered != nullptr && !json_is_true(covered)) {
         m->result.is_failed = true;
         verdict_add(&m->verdict, EXIT_UNREACHED, "coverage",
                     "%s: shard %" PRIu64 " had too few seeds for --until-covered", summary->file,
@@ -374,22 +374,22 @@ static void add_merged_entry(struct known_entry *entry, struct json_object *valu
     entry->unrated += number_member(value, "unrated_runs");
     for (size_t i = 0; json_number(json_element(seeds, i), &seed); i++)
         known_keep_seed(entry, seed);
-    if (rate == NULL || entry->line != 0 || entry->rate.seeds > 0) return;
+    if (rate == nullptr || entry->line != 0 || entry->rate.seeds > 0) return;
     struct known_rate read = {number_member(rate, "runs"), number_member(rate, "seeds"),
                               json_member_copy(rate, "options"),
                               json_is_true(json_member(rate, "with_adversary"))};
-    if (read.options != NULL && read.seeds > 0 && read.runs <= read.seeds) entry->rate = read;
+    if (read.options != nullptr && read.seeds > 0 && read.runs <= read.seeds) entry->rate = read;
     else free(read.options);
 }
 
 /* Returns false for a malformed member. A shard that ran without --known has none. */
 static bool add_known(struct merge *m, struct json_object *record) {
     struct json_object *entries = json_member(record, "known_entries");
-    for (struct lh_entry *at = json_members(entries); at != NULL; at = at->next) {
+    for (struct lh_entry *at = json_members(entries); at != nullptr; at = at->next) {
         const char *reason = json_member_text(lh_entry_v(at), "reason");
         struct known_entry *entry =
-            reason != NULL ? known_add(m->input->known, lh_entry_k(at), reason) : NULL;
-        if (entry == NULL) return false;
+            reason != nullptr ? known_add(m->input->known, lh_entry_k(at), reason) : nullptr;
+        if (entry == nullptr) return false;
         add_merged_entry(entry, lh_entry_v(at));
     }
     m->result.known += number_member(record, "known");
@@ -399,8 +399,8 @@ static bool add_known(struct merge *m, struct json_object *record) {
 static void add_undecided(struct campaign_result *r, struct json_object *record) {
     struct json_object *first = json_member(record, "first_undecided");
     uint64_t count = number_member(record, "undecided");
-    const char *reason = count > 0 ? json_member_text(first, "reason") : NULL;
-    if (reason != NULL && (r->undecided == 0 || number_member(first, "seed") < r->undecided_seed)) {
+    const char *reason = count > 0 ? json_member_text(first, "reason") : nullptr;
+    if (reason != nullptr && (r->undecided == 0 || number_member(first, "seed") < r->undecided_seed)) {
         r->undecided_seed = number_member(first, "seed");
         snprintf(r->undecided_reason, sizeof r->undecided_reason, "%s", reason);
     }
@@ -412,7 +412,7 @@ static bool add_summary(struct merge *m, const struct merged_shard *summary) {
     struct json_object *record = summary->record;
     const char *digest = json_member_text(record, "digest"),
                *ended = json_member_text(record, "ended");
-    bool is_whole = digest != NULL && ended != NULL && add_counts(record, &r->tally) &&
+    bool is_whole = digest != nullptr && ended != nullptr && add_counts(record, &r->tally) &&
                     add_known(m, record) &&
                     recovery_times_add_json(&r->tally.recovery, json_member(record, "recovery"));
     if (is_whole) {
@@ -420,7 +420,7 @@ static bool add_summary(struct merge *m, const struct merged_shard *summary) {
         r->tally.steps += number_member(record, "steps");
         r->tally.events += number_member(record, "events");
         r->tally.failures += summary->failures;
-        r->tally.digest += strtoull(digest, NULL, 16);
+        r->tally.digest += strtoull(digest, nullptr, 16);
         r->gaps += summary->gaps;
         r->tally.lost_track += number_member(record, "lost_track");
         r->tally.ignored_harm += number_member(record, "ignored_harm");
@@ -432,7 +432,7 @@ static bool add_summary(struct merge *m, const struct merged_shard *summary) {
         if (summary->runs > 0 && last > r->seed_last) r->seed_last = last;
         double seconds;
         if (json_decimal(json_member(record, "seconds"), &seconds)) m->seconds += seconds;
-        if (json_member(record, "sequences") != NULL) m->campaign.has_sequences = true;
+        if (json_member(record, "sequences") != nullptr) m->campaign.has_sequences = true;
         add_capabilities(m, record);
         check_end(m, summary, ended);
     }
@@ -444,13 +444,13 @@ static bool lists(struct json_object *record, const char *array, const char *str
     struct json_object *list = json_member(record, array);
     for (size_t i = 0; i < json_length(list); i++) {
         const char *element = json_text(json_element(list, i));
-        if (element != NULL && strcmp(element, string) == 0) return true;
+        if (element != nullptr && strcmp(element, string) == 0) return true;
     }
     return false;
 }
 
 static void read_rules_off(struct rules_off *off, struct json_object *record) {
-    off->has_messages = json_member(record, "decodes_messages") != NULL;
+    off->has_messages = json_member(record, "decodes_messages") != nullptr;
     for (int i = 0; i < MESSAGE_COUNT; i++) {
         const char *check = check_table[message_table[i].check].name;
         char signature[VIOLATION_TEXT_SIZE / 2];
@@ -463,11 +463,11 @@ static void read_rules_off(struct rules_off *off, struct json_object *record) {
 /* Gives the node declarations with which the merged summary names the same faults as the shard's. A
  * shard has no list if its node can get no such fault. */
 static void declare_faults(struct host_impl *host, struct json_object *record) {
-    if (json_member(record, "faults_off") == NULL) {
+    if (json_member(record, "faults_off") == nullptr) {
         host->requirements = HOST_NO_CRASHES;
         return;
     }
-    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != nullptr; fault++)
         if (!lists(record, "faults_off", fault->field)) host->capabilities |= fault->capability;
 }
 
@@ -479,7 +479,7 @@ static bool begin_campaign(struct merge *m) {
     *c = (struct campaign){
         .keep_going = true, .hang_seconds = CAMPAIGN_HANG_SECONDS, .known = m->input->known};
     char *options = json_member_copy(record, "options");
-    bool is_good = options != NULL && m->input->read_options(options, c);
+    bool is_good = options != nullptr && m->input->read_options(options, c);
     free(options);
     m->input->known->options = json_member_copy(record, "rate_options");
     m->node_name = json_member_copy(record, "node");
@@ -504,7 +504,7 @@ static bool begin_campaign(struct merge *m) {
     c->first = m->result.seed_last = number_member(record, "seed_first");
     c->last = number_member(record, "seed_end");
     if (c->enabled == 0) c->enabled = CHECK_ALL;
-    is_good = is_good && m->node_name != NULL && m->build != NULL && c->first <= c->last &&
+    is_good = is_good && m->node_name != nullptr && m->build != nullptr && c->first <= c->last &&
               shards >= 1 && shards <= UINT32_MAX;
     return is_good || refuse(m, file, other_version);
 }
@@ -581,7 +581,7 @@ static void keep_notes(struct merge *m, const struct merged_shard *s) {
     for (size_t i = 0; i < json_length(notes) && i < number_member(s->record, "own_notes"); i++) {
         const char *text = json_text(json_element(notes, i));
         bool is_common = true;
-        if (text == NULL) continue;
+        if (text == nullptr) continue;
         for (size_t other = 0; other < m->shard_count; other++)
             is_common &= lists(m->shards[other].record, "notes", text);
         if (is_common) verdict_note(&m->verdict, "%s", text);

@@ -34,7 +34,7 @@ static void *grow(void *items, size_t count, size_t size) {
 static char *find_file(char *path, const char *result) {
     char beside[PATH_MAX];
     const char *slash = strrchr(result, '/');
-    if (path == NULL || path[0] == '/' || slash == NULL) return path;
+    if (path == nullptr || path[0] == '/' || slash == nullptr) return path;
     struct text t = text_begin(beside, sizeof beside);
     text_add(&t, "%.*s/%s", (int)(slash - result), result, path);
     if (t.is_cut || access(beside, R_OK) != 0) return path;
@@ -45,12 +45,12 @@ static char *find_file(char *path, const char *result) {
 static bool read_kind(struct json_object *record, struct outcome *out) {
     const char *kind = json_member_text(record, "kind"), *check = json_member_text(record, "check");
     bool is_known = false;
-    for (int i = 0; i <= OUTCOME_HUNG && kind != NULL && check != NULL && !is_known; i++) {
+    for (int i = 0; i <= OUTCOME_HUNG && kind != nullptr && check != nullptr && !is_known; i++) {
         out->kind = (enum outcome_kind)i;
         is_known = strcmp(kind, outcome_kind_name(out->kind)) == 0;
     }
     struct violation *v = &out->result.violation;
-    v->needs_harm = kind != NULL && check != NULL && strcmp(kind, "suspect") == 0;
+    v->needs_harm = kind != nullptr && check != nullptr && strcmp(kind, "suspect") == 0;
     if (v->needs_harm) out->kind = OUTCOME_VIOLATED;
     is_known |= v->needs_harm;
     if (is_known) v->is_found = check_find(check, &v->check);
@@ -60,15 +60,15 @@ static bool read_kind(struct json_object *record, struct outcome *out) {
 
 static size_t count_lines(const char *text) {
     size_t lines = 0;
-    if (text == NULL) return SIZE_MAX;
+    if (text == nullptr) return SIZE_MAX;
     for (; *text != 0; text++) lines += *text == '\n';
     return lines;
 }
 
 static void append_variant(struct listed_finding *f, const char *variant) {
     char *base = f->signature;
-    if (variant == NULL) return;
-    if (asprintf(&f->signature, "%s" VARIANT_SEPARATOR "%s", base, variant) < 0) exit_if_null(NULL);
+    if (variant == nullptr) return;
+    if (asprintf(&f->signature, "%s" VARIANT_SEPARATOR "%s", base, variant) < 0) exit_if_null(nullptr);
     free(base);
 }
 
@@ -84,7 +84,7 @@ static void read_signature(struct listed_finding *f, struct json_object *record,
 
 char *listed_finding_line(const struct listed_finding *p) {
     const struct record_place *place = &p->place;
-    if (p->copy != NULL) return exit_if_null(strdup(p->copy));
+    if (p->copy != nullptr) return exit_if_null(strdup(p->copy));
     char *line = exit_if_null(calloc(place->size + 1, 1));
     const int file = open(place->file, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
     const bool is_read = file >= 0 && pread(file, line, place->size, place->offset) >= 0;
@@ -112,7 +112,7 @@ static bool read_finding(struct listed_finding *out, struct json_object *record,
         .code = exit_code_of(&outcome),
         .check = v->is_found ? v->check : CHECK_COUNT,
         .place = place,
-        .copy = place.offset < 0 ? exit_if_null(strndup(text, place.size)) : NULL,
+        .copy = place.offset < 0 ? exit_if_null(strndup(text, place.size)) : nullptr,
         .hash = XXH3_64bits(text, place.size)};
     read_signature(out, record, outcome_name(&outcome));
     known_migration_read(record, out->signature);
@@ -163,7 +163,7 @@ static bool add_shard(struct merge *m, const char *file, struct json_object *rec
                                            "digest", "ended",   "seconds",    "sometimes"};
     struct merged_shard summary = {.file = file};
     for (size_t i = 0; i < sizeof required / sizeof required[0]; i++)
-        if (json_member(record, required[i]) == NULL) return false;
+        if (json_member(record, required[i]) == nullptr) return false;
     if (!json_number(json_member(record, "shard"), &summary.shard) ||
         !json_number(json_member(record, "runs"), &summary.runs) ||
         !json_number(json_member(record, "failures"), &summary.failures))
@@ -179,9 +179,9 @@ static bool add_shard(struct merge *m, const char *file, struct json_object *rec
 
 static void add_notice(struct merge *m, struct json_object *record) {
     if (json_is_true(json_member(record, "of_totals")) ||
-        json_member_text(record, "kind") == NULL || json_member_text(record, "text") == NULL)
+        json_member_text(record, "kind") == nullptr || json_member_text(record, "text") == nullptr)
         return;
-    if (json_object_array_add(m->notices, json_object_get(record)) != 0) exit_if_null(NULL);
+    if (json_object_array_add(m->notices, json_object_get(record)) != 0) exit_if_null(nullptr);
 }
 
 /* The record was parsed from the text. Objects of other types are ignored. */
@@ -191,10 +191,10 @@ static bool add_record(struct merge *m, struct json_object *record, const char *
     shard_migrate(record);
     const char *type = json_member_text(record, "type");
     bool is_known = true;
-    if (type != NULL && strcmp(type, "finding") == 0)
+    if (type != nullptr && strcmp(type, "finding") == 0)
         is_known = add_finding(m, record, text, place);
-    if (type != NULL && strcmp(type, "summary") == 0) is_known = add_shard(m, file, record);
-    if (type != NULL && (strcmp(type, "warning") == 0 || strcmp(type, "error") == 0))
+    if (type != nullptr && strcmp(type, "summary") == 0) is_known = add_shard(m, file, record);
+    if (type != nullptr && (strcmp(type, "warning") == 0 || strcmp(type, "error") == 0))
         add_notice(m, record);
     if (!is_known)
         verdict_add(&m->verdict, EXIT_USAGE, "input",
@@ -214,10 +214,10 @@ static bool read_line(struct merge *m, unsigned long number, const char *line,
     for (const char *at = line; at < line + length;) {
         if (at != line || *at != '{')
             at = memmem(at, (size_t)(line + length - at), marker, strlen(marker));
-        if (at == NULL) break;
+        if (at == nullptr) break;
         size_t size;
         struct json_object *record = json_parse(at, (size_t)(line + length - at), &size);
-        const bool is_whole = record != NULL;
+        const bool is_whole = record != nullptr;
         const struct record_place place = {
             whole.file, whole.offset < 0 ? -1 : whole.offset + (at - line), size};
         const bool is_known = !is_whole || add_record(m, record, at, place);
@@ -235,22 +235,22 @@ static bool read_line(struct merge *m, unsigned long number, const char *line,
  * it has no record at all. */
 bool merge_read_file(struct merge *m, const char *file) {
     size_t before = m->shard_count, findings_before = m->finding_count, size = 0;
-    char *line = NULL, cause[200];
+    char *line = nullptr, cause[200];
     struct text encoding = text_begin(cause, sizeof cause);
     bool is_good = true;
     m->notice_first = json_length(m->notices);
     FILE *in = fopen(file, "r");
     struct stat status;
     const bool is_regular =
-        in != NULL && fstat(fileno(in), &status) == 0 && S_ISREG(status.st_mode);
-    for (unsigned long number = 1; in != NULL && is_good; number++) {
+        in != nullptr && fstat(fileno(in), &status) == 0 && S_ISREG(status.st_mode);
+    for (unsigned long number = 1; in != nullptr && is_good; number++) {
         const off_t offset = is_regular ? ftello(in) : -1;
         ssize_t length = getline(&line, &size, in);
         if (length < 0) break;
         if (number == 1) text_file_is_utf8(line, (size_t)length, &encoding);
         is_good = read_line(m, number, line, (struct record_place){file, offset, (size_t)length});
     }
-    if (is_good && (in == NULL || !feof(in)))
+    if (is_good && (in == nullptr || !feof(in)))
         verdict_add(&m->verdict, EXIT_USAGE, "input", "%s: %s", file, strerror(errno));
     else if (is_good && m->shard_count == before && m->finding_count == findings_before &&
              encoding.length > 0)
@@ -260,6 +260,6 @@ bool merge_read_file(struct merge *m, const char *file) {
                        "--format json",
                        file);
     free(line);
-    if (in != NULL) fclose(in);
+    if (in != nullptr) fclose(in);
     return is_good;
 }

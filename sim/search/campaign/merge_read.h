@@ -36,14 +36,14 @@ struct listed_finding {
     uint64_t seed;
     char *signature;
     char stem[64];         /* Identifies the signature in file names and HTML ids. */
-    char *build, *profile; /* They may be NULL. */
+    char *build, *profile; /* They may be nullptr. */
     size_t scenario_lines; /* SIZE_MAX: there is no scenario. */
     enum outcome_kind kind;
     enum exit_code code;
     enum check_id check; /* CHECK_COUNT: none has fired. */
 
     /* The merge sets these. */
-    struct known_entry *known; /* The entry that its own run matches, or NULL. */
+    struct known_entry *known; /* The entry that its own run matches, or nullptr. */
     bool is_shrunk;       /* Set with `known`: the circumstances of its shrunk run are known. */
     bool has_other_cause; /* They do not match that entry, and replace those of its own run. */
 
@@ -53,7 +53,7 @@ struct listed_finding {
     uint64_t hash;
 };
 
-/* A finding as its shard reported it. The strings are owned, and may be NULL, except for `signature`. */
+/* A finding as its shard reported it. The strings are owned, and may be nullptr, except for `signature`. */
 struct merged_finding {
     struct outcome outcome;      /* Only its seed, kind, check and circumstances are set. */
     struct circumstances shrunk; /* Those of its shrunk run; they may be unknown. */

@@ -103,8 +103,8 @@ void signature_put(struct json_writer *w, const char *signature) {
     char base[OUTCOME_SIGNATURE_MAX];
     size_t length = signature_base_length(signature);
     snprintf(base, sizeof base, "%.*s", (int)length, signature);
-    json_put_string(w, "signature", length > 0 ? base : NULL);
-    json_put_string(w, "variant", signature[length] != 0 ? signature + length + 1 : NULL);
+    json_put_string(w, "signature", length > 0 ? base : nullptr);
+    json_put_string(w, "variant", signature[length] != 0 ? signature + length + 1 : nullptr);
 }
 
 const char *outcome_verdict(const struct outcome *outcome) {

@@ -11,7 +11,7 @@
 /* Only the last `*` is ever retried, so the time is at most the product of the lengths. */
 static bool glob(const char *pattern, size_t length, const char *text) {
     size_t at = 0, after_star = 0;
-    const char *retry = NULL;
+    const char *retry = nullptr;
     while (*text != 0) {
         if (at < length && pattern[at] == '*') {
             after_star = ++at;
@@ -19,7 +19,7 @@ static bool glob(const char *pattern, size_t length, const char *text) {
         } else if (at < length && pattern[at] == *text) {
             at++;
             text++;
-        } else if (retry != NULL) {
+        } else if (retry != nullptr) {
             at = after_star;
             text = ++retry;
         } else {
@@ -67,7 +67,7 @@ static const char *message_problem(enum check_id check, const char *rest) {
     const char *problem = "the check has no such message; see 'raftsim list signatures'";
     for (unsigned i = 0; i < MESSAGE_COUNT; i++) {
         if (message_table[i].check != check || !may_match(rest, &message_table[i])) continue;
-        if (variant == NULL || has_variant(i, variant + 1)) return NULL;
+        if (variant == nullptr || has_variant(i, variant + 1)) return nullptr;
         problem = "the message has no such variant; see 'raftsim list variants'";
     }
     return problem;
@@ -79,19 +79,19 @@ const char *pattern_problem(const char *pattern) {
     char name[64];
     enum check_id check;
     size_t length = strcspn(pattern, "/");
-    const char *rest = pattern[length] == '/' ? pattern + length + 1 : NULL;
+    const char *rest = pattern[length] == '/' ? pattern + length + 1 : nullptr;
     snprintf(name, sizeof name, "%.*s", (int)length, pattern);
     if (strcmp(name, outcome_kind_name(OUTCOME_NONDETERMINISTIC)) == 0)
         return "nondeterminism cannot be accepted";
     if (strcmp(name, outcome_kind_name(OUTCOME_HUNG)) == 0 ||
         strcmp(name, outcome_kind_name(OUTCOME_UNDECIDED)) == 0)
-        return rest == NULL ? NULL : "this signature has only one part";
+        return rest == nullptr ? nullptr : "this signature has only one part";
     bool is_crash = strcmp(name, outcome_kind_name(OUTCOME_ABORTED)) == 0;
     if (!is_crash && !check_find(name, &check))
         return "a pattern starts with the name of a check, aborted, hung or undecided";
-    if (rest == NULL) return "the pattern is incomplete; NAME/* matches every finding of NAME";
+    if (rest == nullptr) return "the pattern is incomplete; NAME/* matches every finding of NAME";
     if (is_crash)
-        return is_one_crash(rest) ? NULL : "a crash needs its signal, and a part of its site";
+        return is_one_crash(rest) ? nullptr : "a crash needs its signal, and a part of its site";
     return message_problem(check, rest);
 }
 
@@ -108,7 +108,7 @@ static bool matches_message(const char *pattern, unsigned message) {
     const char *variant = strstr(pattern, VARIANT_SEPARATOR);
     return glob(pattern, length, check_table[message_table[message].check].name) &&
            may_match(pattern + length + 1, &message_table[message]) &&
-           (variant == NULL || has_variant(message, variant + 1));
+           (variant == nullptr || has_variant(message, variant + 1));
 }
 
 bool pattern_is_ignorable(const char *pattern) {
@@ -133,7 +133,7 @@ enum exit_code pattern_exit_code(const char *pattern) {
     if (check == check_bit(CHECK_PROGRESS) ||
         strcmp(pattern, outcome_kind_name(OUTCOME_UNDECIDED)) == 0)
         return EXIT_UNREACHED;
-    if (check == 0 || strchr(pattern, '/') == NULL) return EXIT_VIOLATED;
+    if (check == 0 || strchr(pattern, '/') == nullptr) return EXIT_VIOLATED;
     for (unsigned i = 0; i < MESSAGE_COUNT; i++)
         if (matches_message(pattern, i) && !message_needs_harm(i)) return EXIT_VIOLATED;
     return EXIT_UNREACHED;
@@ -144,7 +144,7 @@ static bool matches_fewer_parts(const char *pattern, const char *signature) {
     static const char panic[] = "panic/panicked/";
     char shorter[OUTCOME_SIGNATURE_MAX];
     if (strncmp(signature, panic, strlen(panic)) != 0) return false;
-    for (const char *end = signature + strlen(panic); (end = strchr(end, '/')) != NULL; end++) {
+    for (const char *end = signature + strlen(panic); (end = strchr(end, '/')) != nullptr; end++) {
         snprintf(shorter, sizeof shorter, "%.*s", (int)(end - signature), signature);
         if (glob(pattern, strlen(pattern), shorter)) return true;
     }

@@ -5,7 +5,7 @@
 #include "base/common/violation.h"
 #include "base/os/exit_code.h"
 
-/* Returns the reason why a file may not have the pattern, or NULL if it is valid. */
+/* Returns the reason why a file may not have the pattern, or nullptr if it is valid. */
 const char *pattern_problem(const char *pattern);
 /* A pattern without a variant matches every variant, and that of a panic may omit the last parts of its kind. */
 bool pattern_matches(const char *pattern, const char *signature);

@@ -61,7 +61,7 @@ double recovery_times_median(const struct recovery_times *r) {
 
 void recovery_times_put(struct json_writer *w, const struct recovery_times *r) {
     if (r->runs == 0) {
-        json_put_string(w, "recovery", NULL);
+        json_put_string(w, "recovery", nullptr);
         return;
     }
     json_begin_object(w, "recovery");
@@ -77,9 +77,9 @@ void recovery_times_put(struct json_writer *w, const struct recovery_times *r) {
     json_begin_array(w, "distribution");
     for (uint32_t i = 0; i < RECOVERY_BUCKETS; i++) {
         if (r->buckets[i] == 0) continue;
-        json_begin_array(w, NULL);
-        json_put_double(w, NULL, recovery_timeouts(recovery_bucket_start(i)), 2);
-        json_put_uint(w, NULL, r->buckets[i]);
+        json_begin_array(w, nullptr);
+        json_put_double(w, nullptr, recovery_timeouts(recovery_bucket_start(i)), 2);
+        json_put_uint(w, nullptr, r->buckets[i]);
         json_close(w);
     }
     json_close(w);
@@ -95,7 +95,7 @@ static bool read_time(struct json_object *value, uint64_t *out) {
 
 bool recovery_times_add_json(struct recovery_times *sum, struct json_object *member) {
     struct recovery_times r = {0};
-    if (member == NULL) return true;
+    if (member == nullptr) return true;
     struct json_object *distribution = json_member(member, "distribution");
     for (size_t i = 0; i < json_length(distribution); i++) {
         struct json_object *pair = json_element(distribution, i);
@@ -106,7 +106,7 @@ bool recovery_times_add_json(struct recovery_times *sum, struct json_object *mem
         r.runs += runs;
     }
     struct json_object *wait = json_member(member, "longest_wait");
-    if (wait != NULL &&
+    if (wait != nullptr &&
         !(read_time(wait, &r.longest_wait) &&
           json_number(json_member(member, "longest_wait_seed"), &r.longest_wait_seed)))
         return false;

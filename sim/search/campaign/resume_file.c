@@ -63,7 +63,7 @@ static bool read_next_seed(struct resume_file *f, const char *path, uint64_t *ne
     struct text problem = text_begin(cause, sizeof cause);
     size_t size;
     char *text = text_file_read(path, FILE_MAX, &size, &problem);
-    if (text == NULL) return errno == ENOENT || fail_to_resume(f, path, cause);
+    if (text == nullptr) return errno == ENOENT || fail_to_resume(f, path, cause);
     struct text_lines l = text_lines_begin(text, size);
     const bool is_seed = text_lines_next(&l) &&
                          parse_number(l.line, resumed_seed_max, next) == l.line + l.length &&
@@ -84,7 +84,7 @@ bool resume_file_begin(struct resume_file *f, const char *path, struct campaign 
     uint64_t next = c->first;
     f->path = path;
     f->was_killed = false;
-    if (path == NULL) return true;
+    if (path == nullptr) return true;
     text_add(&running, "%s.running", path);
     if (running.is_cut) return fail_to_resume(f, path, strerror(ENAMETOOLONG));
     if (!store_probe_file(path, STORE_UPDATE, &error))
@@ -101,7 +101,7 @@ bool resume_file_begin(struct resume_file *f, const char *path, struct campaign 
 bool resume_file_end(struct resume_file *f, const struct campaign_result *result) {
     struct store_error error;
     char text[32];
-    if (f->path == NULL) return true;
+    if (f->path == nullptr) return true;
     int length = snprintf(text, sizeof text, "%" PRIu64 "\n", result->seed_next);
     if (store_file(f->path, STORE_UPDATE, text, (size_t)length, &error)) {
         release_lock(f);

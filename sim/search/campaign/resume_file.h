@@ -13,7 +13,7 @@
 #include "campaign.h"
 
 struct resume_file {
-    const char *path; /* NULL: the campaign has no such file. */
+    const char *path; /* nullptr: the campaign has no such file. */
     char running[PATH_MAX];
     int lock;
     bool was_killed;          /* The previous run did not save its next seed. */

@@ -13,7 +13,7 @@ struct batch_result {
     uint64_t runs, steps, clock_us;   /* Sums over the seeds up to the one that failed, if any. */
     uint64_t ignored_harm;            /* The same sum, of job_result.ignored_harm. */
     double seconds;                   /* Wall-clock time, summed over the processes. */
-    const struct job_result *failure; /* NULL: every seed passed. */
+    const struct job_result *failure; /* nullptr: every seed passed. */
     guarantee_set broken;             /* As in the play_result of the last seed. */
     size_t broken_at;
     uint32_t skipped; /* The impossible actions of a regression test in the last seed. */

@@ -61,20 +61,20 @@ struct seed_list seed_list_slice(const struct seed_list *list, uint64_t begin, u
     return slice;
 }
 
-/* Returns the rest of the text, or NULL. */
+/* Returns the rest of the text, or nullptr. */
 static const char *parse_item(const char *text, struct seed_list *out) {
     uint64_t first, last, stride = 1;
     const char *at = parse_number(text, seed_max, &first);
-    if (at == NULL) return NULL;
+    if (at == nullptr) return nullptr;
     if (strncmp(at, "..", 2) != 0) {
         seed_list_add(out, first);
         return at;
     }
     at = parse_number(at + 2, seed_max, &last);
-    if (at != NULL && *at == '/') at = parse_number(at + 1, seed_max, &stride);
-    if (at == NULL || last < first || stride == 0) return NULL;
+    if (at != nullptr && *at == '/') at = parse_number(at + 1, seed_max, &stride);
+    if (at == nullptr || last < first || stride == 0) return nullptr;
     uint64_t count = (last - first) / stride + 1;
-    if (seed_list_count(out) > seed_max - (count - 1)) return NULL; /* The total would overflow. */
+    if (seed_list_count(out) > seed_max - (count - 1)) return nullptr; /* The total would overflow. */
     add_range(out, (struct seed_range){.first = first, .count = count, .stride = stride});
     return at;
 }
@@ -82,8 +82,8 @@ static const char *parse_item(const char *text, struct seed_list *out) {
 bool seed_list_parse(const char *text, struct seed_list *out) {
     *out = (struct seed_list){0};
     const char *at = parse_item(text, out);
-    while (at != NULL && *at == ',') at = parse_item(at + 1, out);
-    return at != NULL && *at == 0 && !out->has_overflowed;
+    while (at != nullptr && *at == ',') at = parse_item(at + 1, out);
+    return at != nullptr && *at == 0 && !out->has_overflowed;
 }
 
 void seed_list_print(const struct seed_list *list, struct text *out) {

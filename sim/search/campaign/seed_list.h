@@ -3,7 +3,6 @@
 #ifndef SEED_LIST_H
 #define SEED_LIST_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/common/text.h"

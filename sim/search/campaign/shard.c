@@ -11,29 +11,29 @@
 static const struct job_system {
     const char *name, *index, *count;
     uint64_t first;                      /* The index of the first job. */
-    const char *first_name, *last, *gap; /* Variables of arrays that begin anywhere; or NULL. */
+    const char *first_name, *last, *gap; /* Variables of arrays that begin anywhere; or nullptr. */
 } job_systems[] = {
     {"Slurm", "SLURM_ARRAY_TASK_ID", "SLURM_ARRAY_TASK_COUNT", 0, "SLURM_ARRAY_TASK_MIN",
      "SLURM_ARRAY_TASK_MAX", "SLURM_ARRAY_TASK_STEP"},
-    {"Kubernetes", "JOB_COMPLETION_INDEX", "JOB_COMPLETIONS", 0, NULL, NULL, NULL},
-    {"GitLab", "CI_NODE_INDEX", "CI_NODE_TOTAL", 1, NULL, NULL, NULL},
-    {"Buildkite", "BUILDKITE_PARALLEL_JOB", "BUILDKITE_PARALLEL_JOB_COUNT", 0, NULL, NULL, NULL},
-    {"GitHub", "STRATEGY_JOB_INDEX", "STRATEGY_JOB_TOTAL", 0, NULL, NULL, NULL},
+    {"Kubernetes", "JOB_COMPLETION_INDEX", "JOB_COMPLETIONS", 0, nullptr, nullptr, nullptr},
+    {"GitLab", "CI_NODE_INDEX", "CI_NODE_TOTAL", 1, nullptr, nullptr, nullptr},
+    {"Buildkite", "BUILDKITE_PARALLEL_JOB", "BUILDKITE_PARALLEL_JOB_COUNT", 0, nullptr, nullptr, nullptr},
+    {"GitHub", "STRATEGY_JOB_INDEX", "STRATEGY_JOB_TOTAL", 0, nullptr, nullptr, nullptr},
 };
 enum { JOB_SYSTEMS = sizeof job_systems / sizeof job_systems[0] };
 
 /* A variable that is empty counts as one that is not set. */
 static const char *variable(const char *name) {
     const char *value = getenv(name);
-    return value != NULL && value[0] != 0 ? value : NULL;
+    return value != nullptr && value[0] != 0 ? value : nullptr;
 }
 
 static bool read_number(const struct job_system *s, const char *name, uint64_t *out,
                         struct text *problem) {
     const char *value = variable(name);
-    const char *end = value != NULL ? parse_number(value, UINT32_MAX, out) : NULL;
-    if (end != NULL && *end == 0) return true;
-    if (value == NULL) text_add(problem, "%s is set, but %s is not", s->index, name);
+    const char *end = value != nullptr ? parse_number(value, UINT32_MAX, out) : nullptr;
+    if (end != nullptr && *end == 0) return true;
+    if (value == nullptr) text_add(problem, "%s is set, but %s is not", s->index, name);
     else text_add(problem, "%s is '%s', which is not a number", name, value);
     return false;
 }
@@ -44,7 +44,7 @@ static bool read_shard(const struct job_system *s, uint64_t *part, uint64_t *par
     uint64_t index, first = s->first, gap = 1, last;
     if (!read_number(s, s->index, &index, problem) || !read_number(s, s->count, parts, problem))
         return false;
-    bool is_array = s->first_name != NULL;
+    bool is_array = s->first_name != nullptr;
     if (is_array &&
         (!read_number(s, s->first_name, &first, problem) ||
          !read_number(s, s->last, &last, problem) || !read_number(s, s->gap, &gap, problem)))
@@ -62,13 +62,13 @@ static bool read_shard(const struct job_system *s, uint64_t *part, uint64_t *par
 }
 
 bool shard_find(uint32_t *shard, uint32_t *shards, struct text *problem) {
-    const struct job_system *found = NULL;
+    const struct job_system *found = nullptr;
     for (int i = 0; i < JOB_SYSTEMS; i++) {
         const struct job_system *s = &job_systems[i];
         uint64_t part, parts;
-        if (variable(s->index) == NULL) continue;
+        if (variable(s->index) == nullptr) continue;
         if (!read_shard(s, &part, &parts, problem)) return false;
-        if (found != NULL && (part != *shard || parts != *shards)) {
+        if (found != nullptr && (part != *shard || parts != *shards)) {
             text_add(problem, "%s selects shard %u/%u, but %s selects %" PRIu64 "/%" PRIu64,
                      found->name, *shard, *shards, s->name, part, parts);
             return false;
@@ -77,7 +77,7 @@ bool shard_find(uint32_t *shard, uint32_t *shards, struct text *problem) {
         *shard = (uint32_t)part;
         *shards = (uint32_t)parts;
     }
-    if (found != NULL) return true;
+    if (found != nullptr) return true;
     text_add(problem, "cannot determine the shard, because none of these variables is set:");
     for (int i = 0; i < JOB_SYSTEMS; i++)
         text_add(problem, " %s (%s)%s", job_systems[i].index, job_systems[i].name,

@@ -3,7 +3,6 @@
 #ifndef SHARD_H
 #define SHARD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/common/text.h"

@@ -62,7 +62,7 @@ const struct slice_results *slice_results(const struct slice *slice);
 /* Returns the place for the result of the current seed, which is a finding if it fails. */
 struct outcome *slice_current(struct slice *slice);
 /* Adds that result to the finished runs. `sequences` has observed the run in the cluster `c`; each may be
- * NULL. */
+ * nullptr. */
 void slice_add_run(const struct campaign *campaign, struct slice *slice, bool has_failed,
                    const struct sequence_watch *sequences, const struct cluster *c);
 
@@ -71,7 +71,7 @@ void slice_explain(const struct campaign *campaign, const struct slice *slice, u
                    struct outcome_origin *out);
 
 /* Advances to the next seed, or returns false if none needs to run. `finding` is that of the
- * current seed, or NULL. */
+ * current seed, or nullptr. */
 bool slice_advance(const struct campaign *campaign, struct slice *slice,
                    const struct outcome *outcome);
 

@@ -11,7 +11,7 @@
 bool supervisor_start(struct subprocess *p);
 
 /* In the child: creates a simulator that drives the heartbeat and records each call of a node in
- * `place`, which is zeroed shared memory or NULL. Calls subprocess_fail() if memory is exhausted. */
+ * `place`, which is zeroed shared memory or nullptr. Calls subprocess_fail() if memory is exhausted. */
 void supervisor_simulator_new(struct simulator *s, const struct node_impl *impl, check_set enabled,
                               struct cluster_place *place);
 

@@ -18,7 +18,7 @@ enum { ATTEMPTED_RUNS_MIN = 30 };
 
 __attribute__((format(printf, 1, 0))) static char *format_text(const char *format, va_list args) {
     char *text;
-    if (vasprintf(&text, format, args) < 0) exit_if_null(NULL);
+    if (vasprintf(&text, format, args) < 0) exit_if_null(nullptr);
     return text;
 }
 
@@ -75,12 +75,12 @@ bool verdict_has_notice(const struct verdict *v, const char *text) {
 
 void verdict_conclude(struct verdict *v, bool warnings_are_errors) {
     const struct warning *w;
-    if (v->failed_option != NULL && v->code == EXIT_PASSED &&
+    if (v->failed_option != nullptr && v->code == EXIT_PASSED &&
         v->counts.known + v->counts.skipped == 0)
         verdict_add(v, EXIT_NONDETERMINISTIC, "unrepeated",
                     "nondeterminism: the run for %s failed, and passed when it was run again",
                     v->failed_option);
-    for (size_t i = 0; (w = warning_at(i)) != NULL; i++)
+    for (size_t i = 0; (w = warning_at(i)) != nullptr; i++)
         if (!verdict_has_notice(v, w->text))
             append(v, (struct notice){w->kind, EXIT_PASSED, exit_if_null(strdup(w->text)),
                                       EXIT_UNREACHED, .is_shown = true});
@@ -127,7 +127,7 @@ void verdict_add_other_cause(struct verdict *v, const struct known_list *list,
                 "%s:%u: new finding: seed %" PRIu64
                 " meets the conditions of %s, but its shrunk run does not: see %s",
                 list->path, entry->line, outcome->seed, entry->name,
-                shown_by != NULL ? shown_by : "above");
+                shown_by != nullptr ? shown_by : "above");
 }
 
 /* A few seeds may all have a known finding by chance, or because the user reproduces it. The libraries with the most

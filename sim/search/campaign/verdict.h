@@ -63,7 +63,7 @@ void verdict_add_outcome(struct verdict *v, const struct outcome *outcome);
 void verdict_add_abort(struct verdict *v, const char *purpose);
 /* Returns the number of causes of its exit code, other than failed runs and an interrupt. */
 uint64_t verdict_count_errors(const struct verdict *v);
-/* Adds the error for a run that known_has_other_cause(). `shown_by` is its scenario or its command, or NULL. */
+/* Adds the error for a run that known_has_other_cause(). `shown_by` is its scenario or its command, or nullptr. */
 void verdict_add_other_cause(struct verdict *v, const struct known_list *list,
                              const struct known_entry *entry, const struct outcome *outcome,
                              const char *shown_by);

@@ -34,7 +34,7 @@ struct worker {
     int socket, child_socket; /* End of file means that the other process is gone. */
     bool is_busy;             /* Its reply is due. */
     bool is_reused;           /* Its process has run another task before this one. */
-    struct pool_task *task;   /* NULL: the worker is idle, or its task is cancelled. */
+    struct pool_task *task;   /* nullptr: the worker is idle, or its task is cancelled. */
 };
 
 struct dispatcher {
@@ -83,12 +83,12 @@ static void stop_worker(struct worker *w) {
 static bool reserve_memory(struct worker *w) {
     enum { SPARE_BYTES = 1 << 20 };
     const size_t size = sizeof *w->shared + w->pool->state_size;
-    if (w->shared != NULL && w->shared_size >= size) return true;
+    if (w->shared != nullptr && w->shared_size >= size) return true;
     stop_worker(w);
     shared_memory_free(w->shared, w->shared_size);
-    w->shared_size = w->pool->kept != NULL ? 2 * size + SPARE_BYTES : size;
+    w->shared_size = w->pool->kept != nullptr ? 2 * size + SPARE_BYTES : size;
     w->shared = shared_memory_new(w->shared_size);
-    return w->shared != NULL;
+    return w->shared != nullptr;
 }
 
 /* Makes the worker run the state in its shared memory. */
@@ -109,12 +109,12 @@ static bool begin_task(struct worker *w) {
 static void end_task(struct worker *w) {
     if (w->pool->isolates_tasks) stop_worker(w);
     w->task->state = memcpy(w->task->copy, w->shared->state, w->pool->state_size);
-    w->task->worker = NULL;
-    w->task = NULL;
+    w->task->worker = nullptr;
+    w->task = nullptr;
 }
 
 static bool end_or_repeat_task(struct worker *w) {
-    if (w->is_reused && w->pool->repeats != NULL &&
+    if (w->is_reused && w->pool->repeats != nullptr &&
         w->pool->repeats(w->task->state, w->task->copy)) {
         stop_worker(w);
         return begin_task(w);
@@ -128,9 +128,9 @@ static bool handle_death(struct worker *w) {
     const struct worker_pool *pool = w->pool;
     stop_worker(w);
     if (w->process.state == SUBPROCESS_FAILED) return false;
-    if (w->task == NULL || w->process.state == SUBPROCESS_KILLED) return true;
+    if (w->task == nullptr || w->process.state == SUBPROCESS_KILLED) return true;
     if (supervisor_was_killed_externally(&w->process) && w->task->kills++ < CAMPAIGN_KILLS_MAX) {
-        if (pool->killed != NULL) pool->killed(pool->context, w->task->state, w->process.signal);
+        if (pool->killed != nullptr) pool->killed(pool->context, w->task->state, w->process.signal);
         return begin_task(w);
     }
     if (pool->crashed(pool->context, w->task->state, &w->process)) return wake_worker(w);
@@ -141,7 +141,7 @@ static bool read_reply(struct worker *w) {
     char byte;
     if (read(w->socket, &byte, 1) == 1 && w->is_busy) {
         w->is_busy = false;
-        return w->task == NULL || end_or_repeat_task(w);
+        return w->task == nullptr || end_or_repeat_task(w);
     }
     subprocess_supervise(&w->process);
     return handle_death(w);
@@ -164,7 +164,7 @@ static bool dispatch(struct dispatcher *d, uint32_t busy_max, uint32_t extra_tas
         if (pool->tasks_max != 0 && d->task_count >= pool->tasks_max + extra_tasks) break;
         if (!reserve_memory(w)) return false;
         struct pool_task *task = calloc(1, sizeof *task + pool->state_size);
-        if (task == NULL) return os_fail_allocation();
+        if (task == nullptr) return os_fail_allocation();
         if (!pool->next(pool->context, task->copy)) {
             free(task);
             break;
@@ -198,10 +198,10 @@ static bool wait_for_workers(struct dispatcher *d, int timeout_ms) {
 
 static void remove_oldest(struct dispatcher *d) {
     struct pool_task *task = d->oldest;
-    if (task->worker != NULL) {
-        if (d->pool->cancel != NULL) d->pool->cancel(task->state);
+    if (task->worker != nullptr) {
+        if (d->pool->cancel != nullptr) d->pool->cancel(task->state);
         else stop_worker(task->worker);
-        task->worker->task = NULL;
+        task->worker->task = nullptr;
     }
     d->oldest = task->next;
     d->task_count--;
@@ -209,7 +209,7 @@ static void remove_oldest(struct dispatcher *d) {
 }
 
 static bool may_continue(const struct worker_pool *pool) {
-    if (pool->is_over != NULL && pool->is_over(pool->context)) return false;
+    if (pool->is_over != nullptr && pool->is_over(pool->context)) return false;
     return !interrupt_signal && (pool->deadline == 0 || clock_seconds() < pool->deadline);
 }
 
@@ -243,11 +243,11 @@ static bool merge_oldest(struct dispatcher *d, bool is_last) {
 /* Returns false if the pool must stop. */
 static bool merge(struct dispatcher *d, bool is_last) {
     const struct worker_pool *pool = d->pool;
-    for (; d->oldest != NULL; remove_oldest(d)) {
-        if (interrupt_signal && pool->cut == NULL) break;
+    for (; d->oldest != nullptr; remove_oldest(d)) {
+        if (interrupt_signal && pool->cut == nullptr) break;
         struct pool_task *task = d->oldest;
-        if (pool->is_obsolete != NULL && pool->is_obsolete(pool->context, task->state)) continue;
-        if (task->worker != NULL) break;
+        if (pool->is_obsolete != nullptr && pool->is_obsolete(pool->context, task->state)) continue;
+        if (task->worker != nullptr) break;
         if (!merge_oldest(d, is_last)) return false;
     }
     return true;
@@ -258,7 +258,7 @@ static bool merge(struct dispatcher *d, bool is_last) {
 static bool must_continue(struct worker *w) {
     static const double suspicious_seconds = 0.5;
     return subprocess_silent_seconds(&w->process) > suspicious_seconds ||
-           (w->pool->must_finish != NULL && w->pool->must_finish(w->task->state));
+           (w->pool->must_finish != nullptr && w->pool->must_finish(w->task->state));
 }
 
 static void await_verdict(struct worker *w) {
@@ -272,12 +272,12 @@ static void await_verdict(struct worker *w) {
 static bool cut_tasks(struct dispatcher *d) {
     const struct worker_pool *pool = d->pool;
     for (struct worker *w = d->workers; w < d->workers + pool->workers; w++) {
-        if (w->task == NULL) continue;
+        if (w->task == nullptr) continue;
         await_verdict(w);
         bool has_died = subprocess_poll(&w->process) != SUBPROCESS_RUNNING &&
                         !supervisor_was_killed_externally(&w->process);
         if (has_died && !handle_death(w)) return false;
-        if (w->task == NULL) continue;
+        if (w->task == nullptr) continue;
         stop_worker(w);
         pool->cut(pool->context, w->task->state);
         end_task(w);
@@ -291,12 +291,12 @@ static bool run_tasks(struct dispatcher *d) {
     while (may_continue(pool)) {
         if (!dispatch(d, pool->workers, 0)) return false;
         /* While every worker has a cancelled task, `next` has not been asked. */
-        if (d->oldest == NULL && count_busy(d) < pool->workers) return true;
+        if (d->oldest == nullptr && count_busy(d) < pool->workers) return true;
         if (!wait_for_workers(d, POLL_MS)) return false;
         if (!merge(d, false)) return !d->has_failed;
-        if (pool->progress != NULL) pool->progress(pool->context, d->oldest);
+        if (pool->progress != nullptr) pool->progress(pool->context, d->oldest);
     }
-    return pool->cut == NULL || cut_tasks(d);
+    return pool->cut == nullptr || cut_tasks(d);
 }
 
 static void free_workers(struct worker_set *set) {
@@ -309,17 +309,17 @@ static void free_workers(struct worker_set *set) {
 }
 
 bool worker_pool_run(const struct worker_pool *pool) {
-    struct worker_set own = {0}, *set = pool->kept != NULL ? pool->kept : &own;
+    struct worker_set own = {0}, *set = pool->kept != nullptr ? pool->kept : &own;
     assert(pool->workers >= 1 && pool->workers <= CAMPAIGN_WORKERS_MAX);
     assert(set->count == 0 || set->count == pool->workers);
-    if (set->items == NULL) set->items = calloc(pool->workers, sizeof set->items[0]);
-    if (set->items == NULL) return os_fail_allocation();
+    if (set->items == nullptr) set->items = calloc(pool->workers, sizeof set->items[0]);
+    if (set->items == nullptr) return os_fail_allocation();
     set->count = pool->workers;
     for (uint32_t i = 0; i < set->count; i++) set->items[i].pool = pool;
     struct dispatcher d = {.pool = pool, .workers = set->items};
     bool is_good = run_tasks(&d);
     if (d.has_failed) os_error = d.error;
-    while (d.oldest != NULL) remove_oldest(&d);
+    while (d.oldest != nullptr) remove_oldest(&d);
     free_workers(&own);
     return is_good;
 }

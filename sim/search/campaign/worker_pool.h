@@ -27,7 +27,7 @@ struct pool_task {
     struct pool_task *next;
     void *state; /* Its input and its results so far. */
     /* The rest is private. */
-    struct worker *worker; /* NULL: the task is done. */
+    struct worker *worker; /* nullptr: the task is done. */
     uint32_t kills;
     max_align_t copy[]; /* The state before and after the task runs. */
 };
@@ -48,7 +48,7 @@ struct worker_pool {
     double deadline;       /* By clock_seconds(); 0: none. */
     size_t state_size;
     void *context;
-    /* Keeps the workers for a later pool with as many; may be NULL. A worker continues with the `run`
+    /* Keeps the workers for a later pool with as many; may be nullptr. A worker continues with the `run`
      * and the copy of `context` that it has started with. */
     struct worker_set *kept;
 
@@ -59,24 +59,24 @@ struct worker_pool {
     /* Records a crash or hang. Returns true if a new worker must continue the task. */
     bool (*crashed)(void *context, void *state, const struct subprocess *worker);
     /* Gets the state of a task that has ended in a process which had run other tasks. Returns true if a
-     * new process must run it again, from `input`, which it may change; may be NULL. */
+     * new process must run it again, from `input`, which it may change; may be nullptr. */
     bool (*repeats)(const void *state, void *input);
-    /* Announces that the task starts again; may be NULL. */
+    /* Announces that the task starts again; may be nullptr. */
     void (*killed)(void *context, const void *state, int signal_number);
-    /* Returns true if the oldest task is no longer needed, and is not merged; may be NULL. */
+    /* Returns true if the oldest task is no longer needed, and is not merged; may be nullptr. */
     bool (*is_obsolete)(void *context, const void *state);
     /* Returns false to end all other tasks. */
     bool (*merge)(void *context, const void *state);
-    /* Returns true if the pool must stop as at its deadline; may be NULL. */
+    /* Returns true if the pool must stop as at its deadline; may be nullptr. */
     bool (*is_over)(void *context);
-    /* Makes `run` return soon, because its task is dropped. If it is NULL, the worker is killed. */
+    /* Makes `run` return soon, because its task is dropped. If it is nullptr, the worker is killed. */
     void (*cancel)(void *state);
-    /* Returns true while the deadline must not stop the worker; may be NULL. */
+    /* Returns true while the deadline must not stop the worker; may be nullptr. */
     bool (*must_finish)(const void *state);
     /* Completes the state of a task whose worker was stopped by an interrupt or the deadline. All
-     * remaining tasks are then merged. If it is NULL, they are dropped. */
+     * remaining tasks are then merged. If it is nullptr, they are dropped. */
     void (*cut)(void *context, void *state);
-    /* Called several times a second, and after an interrupt; may be NULL, as may `oldest`. */
+    /* Called several times a second, and after an interrupt; may be nullptr, as may `oldest`. */
     void (*progress)(void *context, const struct pool_task *oldest);
 };
 

@@ -123,7 +123,7 @@ static void run_replay(void *context, void *state) {
     const struct base_replay *r = ((const struct replays *)context)->replay;
     const struct violation *expected = &r->outcome->result.violation;
     struct replay_trial *t = state;
-    if (s.cluster == NULL) {
+    if (s.cluster == nullptr) {
         supervisor_simulator_new(&s, r->base->impl, r->base->enabled, &t->place);
         s.cluster->place = s.place;
         varied.statements = exit_if_null(

@@ -48,13 +48,13 @@ static bool is_wanted(const struct search *s, const struct outcome *outcome) {
  * repeat the seed. */
 static bool draw(const struct search *s, size_t index, struct cluster_config *config,
                  struct choices *choices) {
-    campaign_draw(s->base, s->seed, NULL, config, choices);
+    campaign_draw(s->base, s->seed, nullptr, config, choices);
     config->options = *s->options;
     if (index < NEAR_SETTINGS_COUNT) return near_settings_apply(s->base, index, config);
     if (index % 2 == 1) near_settings_apply(s->base, index / 2 % NEAR_SETTINGS_COUNT, config);
     const struct choice_probabilities probabilities = choices->u.random.probabilities;
     const uint64_t seed = hash_words(s->seed, &(uint64_t){index}, 1);
-    choices_random(choices, seed, &probabilities, NULL);
+    choices_random(choices, seed, &probabilities, nullptr);
     if (config->node_seed != 0) config->node_seed = (uint32_t)seed | 1;
     return true;
 }
@@ -66,20 +66,20 @@ static const struct outcome *run_once(void *context) {
     const struct campaign *base = t->search->base;
     struct cluster_config config;
     struct choices choices;
-    if (!draw(t->search, t->index, &config, &choices)) return NULL;
+    if (!draw(t->search, t->index, &config, &choices)) return nullptr;
     needs_apply(base->impl, &config);
-    if (config_problem(&config) != NULL) return NULL;
+    if (config_problem(&config) != nullptr) return nullptr;
     config.ignored = t->ignored;
-    if (s.cluster == NULL) supervisor_simulator_new(&s, base->impl, base->enabled, &t->place);
+    if (s.cluster == nullptr) supervisor_simulator_new(&s, base->impl, base->enabled, &t->place);
     subprocess_beat();
     t->steps += START_STEPS;
     outcome = (struct outcome){0};
     run_execute(&s, &config, &choices, &outcome.result);
     simulator_stop(&s); /* The parent kills this process after its last run. */
     t->steps += outcome.result.steps;
-    if (!outcome_classify(&outcome)) return NULL;
+    if (!outcome_classify(&outcome)) return nullptr;
     t->is_found = is_wanted(t->search, &outcome);
-    return t->is_found ? NULL : &outcome;
+    return t->is_found ? nullptr : &outcome;
 }
 
 /* As in the campaign, a run continues past the other findings that it can ignore. */

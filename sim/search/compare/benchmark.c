@@ -45,7 +45,7 @@ static void rule_out(struct task *t, const char *needs) {
 /* Returns the bytes on the node's disk, and updates their maximum. */
 static uint64_t measure_disk(const struct cluster *c, node_id id, uint64_t figures[FIGURE_COUNT]) {
     const struct files *files = c->disk_driver->files(c, id);
-    const uint64_t bytes = files != NULL ? (uint64_t)FILES_SECTOR * files_sector_count(files, NULL)
+    const uint64_t bytes = files != nullptr ? (uint64_t)FILES_SECTOR * files_sector_count(files, nullptr)
                                          : c->disks[id].entry_count * sizeof(struct node_entry);
     if (bytes > figures[FIGURE_DISK_MAX]) figures[FIGURE_DISK_MAX] = bytes;
     return bytes;
@@ -112,7 +112,7 @@ static void measure(struct task *t, struct simulator *s, const struct scenario *
     scenario_play_begin(&player, s, scenario, &options, played);
     play_to(&player, first, &t->run);
     const char *needs = requirement_of_setup(scenario, played);
-    if (needs != NULL) {
+    if (needs != nullptr) {
         snprintf(t->needs, sizeof t->needs, "%s", needs);
         return;
     }
@@ -122,24 +122,24 @@ static void measure(struct task *t, struct simulator *s, const struct scenario *
     t->observer.observe = count_sync;
     c->observer = &t->observer;
     const uint64_t time_us = play_to(&player, scenario->statement_count, &t->run);
-    c->observer = NULL;
+    c->observer = nullptr;
 
     figures[FIGURE_PACKETS] = c->network.sent_count - packets;
     figures[FIGURE_BYTES] = c->network.sent_size - bytes;
     figures[FIGURE_UNANSWERED] = 100 * count_unanswered(&player, first);
     FOR_EACH_NODE (id, cluster_ids(c)) figures[FIGURE_DISK] += measure_disk(c, id, figures);
     t->run.elapsed_us = c->clock_us - from_us;
-    t->run.is_at_limit = checks_undecided(s->checks) != NULL;
+    t->run.is_at_limit = checks_undecided(s->checks) != nullptr;
     t->run.has_failed = played->violation.is_found || played->broken != 0;
     t->run.has_recovered = played->outcome == PLAY_PASSED;
     if (t->run.has_recovered) figures[FIGURE_TIME] = time_us;
 }
 
-/* A run that breaks a promise to the node shows nothing about it. Returns NULL then. */
+/* A run that breaks a promise to the node shows nothing about it. Returns nullptr then. */
 static struct benchmark_failure *add_failure(struct task *t) {
     struct benchmark_failure *f = &t->failures[!t->is_checked];
     *f = (struct benchmark_failure){.seed = t->run.seed, .is_checked = t->is_checked};
-    return t->played.broken == 0 ? f : NULL;
+    return t->played.broken == 0 ? f : nullptr;
 }
 
 /* The campaign's checks are left out here, because a benchmark needs none of them. */
@@ -151,22 +151,22 @@ static bool is_possible(struct task *t, const struct campaign *c) {
                                       &(struct subject){.impl = c->impl, .must_be_tested = true});
         scenario_free(&scenario);
     }
-    if (missing != NULL) rule_out(t, missing);
-    return missing == NULL;
+    if (missing != nullptr) rule_out(t, missing);
+    return missing == nullptr;
 }
 
 static void play(struct task *t, const struct campaign *c, bool is_checked) {
     static struct simulator s;
     struct scenario scenario;
-    if (s.cluster == NULL) supervisor_simulator_new(&s, c->impl, CHECK_ALL, NULL);
+    if (s.cluster == nullptr) supervisor_simulator_new(&s, c->impl, CHECK_ALL, nullptr);
     t->is_checked = is_checked;
     if (!benchmark_scenario(c, t->index, t->run.seed, is_checked, &scenario)) {
         rule_out(t, "other settings");
         return;
     }
     measure(t, &s, &scenario);
-    struct benchmark_failure *f = t->played.violation.is_found ? add_failure(t) : NULL;
-    if (f != NULL) {
+    struct benchmark_failure *f = t->played.violation.is_found ? add_failure(t) : nullptr;
+    if (f != nullptr) {
         struct text signature = text_begin(f->signature, sizeof f->signature);
         violation_add_signature(&signature, &t->played.violation);
     }
@@ -212,7 +212,7 @@ static bool record_benchmark_crash(void *context, void *state, const struct subp
     supervisor_report(worker, &(struct cluster_place){0}, &crash);
     t->run.has_failed = true;
     struct benchmark_failure *f = add_failure(t);
-    if (f != NULL) outcome_signature(&crash, f->signature);
+    if (f != nullptr) outcome_signature(&crash, f->signature);
     t->has_hung = worker->state == SUBPROCESS_HUNG;
     if (t->has_hung) rule_out(t, "a node that does not hang");
     return false;
@@ -245,7 +245,7 @@ static bool merge_task(void *context, const void *state) {
 }
 
 bool benchmarks_run(const struct campaign *c, struct benchmark benchmarks[BENCHMARK_COUNT]) {
-    assert(benchmark_files[BENCHMARK_FILE_COUNT].name == NULL);
+    assert(benchmark_files[BENCHMARK_FILE_COUNT].name == nullptr);
     const struct worker_pool pool = {.workers = c->workers,
                                      .tasks_max = 2 * c->workers,
                                      .hang_seconds = c->hang_seconds,

@@ -33,7 +33,7 @@ void benchmark_pairs_put(struct json_writer *w, const struct benchmark_pairs *pa
         put_figures(w, "base", &p->base);
         json_put_string(w, "needs", p->needs);
         json_put_string(w, "crash", p->crash);
-        json_put_string(w, "worse", p->is_worse ? figure_names[p->figure] : NULL);
+        json_put_string(w, "worse", p->is_worse ? figure_names[p->figure] : nullptr);
         json_put_string(w, "again", p->again);
         json_close(w);
     }
@@ -43,7 +43,7 @@ void benchmark_pairs_put(struct json_writer *w, const struct benchmark_pairs *pa
 /* ---- reading ---- */
 
 static bool read_figures(struct json_object *object, struct benchmark_figures *out) {
-    if (object == NULL) return false;
+    if (object == nullptr) return false;
     for (int i = 0; i < FIGURE_COUNT; i++)
         if (!json_number(json_member(object, figure_names[i]), &out->means[i])) return false;
     return json_number(json_member(object, "runs"), &out->runs) &&
@@ -61,8 +61,8 @@ static bool read_name(const char *name, struct benchmark_name *out) {
 static bool add_pair(struct benchmark_pairs *pairs, const char *name, struct json_object *object) {
     enum { PAIRS_MAX = 4096 }; /* Adding a pair takes linear time. */
     const char *worse = json_member_text(object, "worse");
-    struct benchmark_pair pair = {.is_worse = worse != NULL};
-    while (worse != NULL && pair.figure < FIGURE_COUNT &&
+    struct benchmark_pair pair = {.is_worse = worse != nullptr};
+    while (worse != nullptr && pair.figure < FIGURE_COUNT &&
            strcmp(worse, figure_names[pair.figure]) != 0)
         pair.figure++;
     if (pairs->count == PAIRS_MAX || pair.figure == FIGURE_COUNT || !read_name(name, &pair.name) ||
@@ -77,7 +77,7 @@ static bool add_pair(struct benchmark_pairs *pairs, const char *name, struct jso
 }
 
 bool benchmark_pairs_add_json(struct benchmark_pairs *pairs, struct json_object *member) {
-    for (struct lh_entry *at = json_members(member); at != NULL; at = at->next)
+    for (struct lh_entry *at = json_members(member); at != nullptr; at = at->next)
         if (!add_pair(pairs, lh_entry_k(at), lh_entry_v(at))) return false;
     return true;
 }

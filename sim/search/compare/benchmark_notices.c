@@ -29,7 +29,7 @@ struct mean benchmark_mean(const struct benchmark_figures *f, enum figure figure
 /* One bug often crashes most benchmarks. */
 static bool repeats_crash(const struct benchmark_pairs *pairs, const struct benchmark_pair *p) {
     for (const struct benchmark_pair *other = pairs->items; other < p; other++)
-        if (other->crash != NULL && strcmp(other->crash, p->crash) == 0) return true;
+        if (other->crash != nullptr && strcmp(other->crash, p->crash) == 0) return true;
     return false;
 }
 
@@ -47,7 +47,7 @@ static void add_slower(const struct benchmark_pair *p, size_t others, struct ver
     if (others > 0)
         text_add(&t, "; -v lists %zu more benchmark%s in which this figure is worse", others,
                  plural(others));
-    if (p->again != NULL) text_add(&t, "; replay the worst run: %s", p->again);
+    if (p->again != nullptr) text_add(&t, "; replay the worst run: %s", p->again);
     verdict_add(v, EXIT_PASSED, "slow-recovery",
                 "the recovery benchmark %s %s %s %s, against %s in the base%s", p->name.text,
                 p->figure >= FIGURE_UNANSWERED ? "leaves" : "takes",
@@ -61,26 +61,26 @@ static double growth_of(const struct benchmark_pair *p) {
 
 /* One slowdown often shows in dozens of cells, so each figure has one warning, about the cell in which it has grown most. */
 static void add_worst(const struct benchmark_pairs *pairs, enum figure figure, struct verdict *v) {
-    const struct benchmark_pair *worst = NULL;
+    const struct benchmark_pair *worst = nullptr;
     size_t count = 0;
     for (size_t i = 0; i < pairs->count; i++) {
         const struct benchmark_pair *p = &pairs->items[i];
         if (!p->is_worse || p->figure != figure) continue;
         count++;
-        if (worst == NULL || growth_of(p) > growth_of(worst)) worst = p;
+        if (worst == nullptr || growth_of(p) > growth_of(worst)) worst = p;
     }
-    if (worst != NULL) add_slower(worst, count - 1, v);
+    if (worst != nullptr) add_slower(worst, count - 1, v);
 }
 
 void benchmark_pairs_add_notices(const struct benchmark_pairs *pairs, struct verdict *v) {
     for (size_t i = 0; i < pairs->count; i++) {
         const struct benchmark_pair *p = &pairs->items[i];
-        if (p->crash != NULL && !repeats_crash(pairs, p))
+        if (p->crash != nullptr && !repeats_crash(pairs, p))
             verdict_add(
                 v, EXIT_VIOLATED, "new-finding",
                 "new finding: the recovery benchmark %s fails with %s, which the base lacks%s%s",
-                p->name.text, p->crash, p->again != NULL ? "; reproduce: " : "",
-                p->again != NULL ? p->again : "");
+                p->name.text, p->crash, p->again != nullptr ? "; reproduce: " : "",
+                p->again != nullptr ? p->again : "");
     }
     for (enum figure figure = 0; figure < FIGURE_COUNT; figure++) add_worst(pairs, figure, v);
 }
@@ -113,7 +113,7 @@ void benchmark_add_poor_service(const struct poor_service *s, const char *again,
     text_add(&t, "%s: the benchmark %s ", benchmark_condition(s->benchmark)->symptom,
              benchmark_name(s->benchmark).text);
     add_own_figure(&t, s);
-    if (s->reference_run != NULL) {
+    if (s->reference_run != nullptr) {
         text_add(&t, ", against ");
         add_amount(&t, s->figure, (double)s->reference_run->figures[s->figure]);
         text_add(&t, "%s ", s->figure == FIGURE_TIME ? " ms" : "");
@@ -121,14 +121,14 @@ void benchmark_add_poor_service(const struct poor_service *s, const char *again,
             text_add(&t, "for the %u requests ", s->reference_run->requests);
         text_add(&t, "in %s", benchmark_name(s->reference).text);
     }
-    if (s->reference_run != NULL && s->figure < FIGURE_ELECTIONS) {
+    if (s->reference_run != nullptr && s->figure < FIGURE_ELECTIONS) {
         text_add(&t, "; the limit is ");
         add_amount(&t, s->figure, s->limit);
         if (s->figure == FIGURE_TIME) text_add(&t, " ms");
     }
-    if (again != NULL) text_add(&t, "; replay %s: ", s->reference_run != NULL ? "both" : "it");
+    if (again != nullptr) text_add(&t, "; replay %s: ", s->reference_run != nullptr ? "both" : "it");
     else text_add(&t, "; its scenario could not be saved");
-    verdict_add(v, EXIT_PASSED, "poor-service", "%s%s", text, again != NULL ? again : "");
+    verdict_add(v, EXIT_PASSED, "poor-service", "%s%s", text, again != nullptr ? again : "");
 }
 
 void benchmark_add_selection(const struct node_impl *impl, struct verdict *v) {

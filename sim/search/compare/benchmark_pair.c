@@ -100,7 +100,7 @@ static bool base_has_failure(const struct benchmark_builds *b, const char *signa
         for (uint32_t j = 0; j < base->failure_count; j++)
             if (strcmp(base->failures[j].signature, signature) == 0) return true;
     }
-    for (const char *const *old = b->old_signatures; *old != NULL; old++)
+    for (const char *const *old = b->old_signatures; *old != nullptr; old++)
         if (strcmp(*old, signature) == 0) return true;
     return false;
 }
@@ -110,7 +110,7 @@ static const struct benchmark_failure *find_new_failure(const struct benchmark_b
     const struct benchmark *node = &b->node.benchmarks[index];
     for (uint32_t i = 0; i < node->failure_count; i++)
         if (!base_has_failure(b, node->failures[i].signature)) return &node->failures[i];
-    return NULL;
+    return nullptr;
 }
 
 /* ---- one benchmark ---- */
@@ -118,7 +118,7 @@ static const struct benchmark_failure *find_new_failure(const struct benchmark_b
 static bool is_set_up(const struct benchmark *b) { return b->run_count > b->seeds / 4; }
 
 static bool is_suspicious(const struct benchmark_builds *b, size_t index) {
-    if (find_new_failure(b, index) != NULL) return true;
+    if (find_new_failure(b, index) != nullptr) return true;
     const bool has_node = is_set_up(&b->node.benchmarks[index]);
     if (has_node != is_set_up(&b->base.benchmarks[index])) return true;
     for (enum figure figure = 0; figure < FIGURE_COUNT && has_node; figure++)
@@ -152,12 +152,12 @@ void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
     if (!is_set_up(node) || !is_set_up(base))
         out->needs = exit_if_null(strdup(is_set_up(node) ? base->needs : node->needs));
     const struct benchmark_failure *crash = find_new_failure(b, index);
-    if (crash != NULL) {
+    if (crash != nullptr) {
         out->crash = exit_if_null(strdup(crash->signature));
         out->seed = crash->seed;
         out->is_checked = crash->is_checked;
     }
-    if (out->needs != NULL || crash != NULL) return;
+    if (out->needs != nullptr || crash != nullptr) return;
     for (enum figure figure = 0; figure < FIGURE_COUNT && !out->is_worse; figure++) {
         if (compare_figure(b, index, figure) != CHANGE_WORSE) continue;
         out->is_worse = true;

@@ -15,7 +15,7 @@ struct benchmark_builds {
         struct benchmark_timing timing;
         struct benchmark benchmarks[BENCHMARK_COUNT];
     } node, base;
-    /* The signatures that the base has shown with default options, followed by NULL. */
+    /* The signatures that the base has shown with default options, followed by nullptr. */
     const char *const *old_signatures;
     uint32_t seeds_max; /* For each benchmark. */
 };
@@ -24,13 +24,13 @@ struct benchmark_pair {
     struct benchmark_name name;
     size_t index; /* Only the process that has run the benchmark knows it. */
     struct benchmark_figures node, base;
-    char *needs;     /* Why it was skipped; owned, or NULL. */
-    char *crash;     /* The signature of a failure that only the node has; owned, or NULL. */
+    char *needs;     /* Why it was skipped; owned, or nullptr. */
+    char *crash;     /* The signature of a failure that only the node has; owned, or nullptr. */
     bool is_checked; /* As in struct benchmark_failure. */
     bool is_worse;
     enum figure figure; /* The first one that is worse. */
     uint64_t seed;      /* That of the failure, or the node's worst seed by that figure. */
-    char *again;        /* The command that replays it; owned, or NULL. */
+    char *again;        /* The command that replays it; owned, or nullptr. */
 };
 
 /* The benchmarks that have run, in the order of their names. Those of a shard's file may have any names. All zeros: none. */

@@ -15,13 +15,13 @@ static const char beginning[] = "The measurement begins here.";
 /* ---- a cell ---- */
 
 static void add_benchmark_text(struct text *t, const char *text) {
-    if (text != NULL) text_add(t, "%s", text);
+    if (text != nullptr) text_add(t, "%s", text);
 }
 
 static void add_step(struct text *t, const struct benchmark_step *step) {
     for (uint32_t number = 1; number <= step->count; number++) {
         const char *rest = step->text;
-        for (const char *mark; (mark = strchr(rest, '$')) != NULL; rest = mark + 1)
+        for (const char *mark; (mark = strchr(rest, '$')) != nullptr; rest = mark + 1)
             text_add(t, "%.*s%u", (int)(mark - rest), rest, number);
         add_benchmark_text(t, rest);
     }
@@ -32,12 +32,12 @@ static void add_cell(const struct node_impl *impl, size_t index, struct text *t)
     const struct benchmark_condition *condition = benchmark_condition(index);
     text_add(t, "cluster %u\nset links tcp\nset latency %s\n", benchmark_nodes(impl, index),
              activity->has_fast_links ? "500us..700us" : "3ms..4ms");
-    const bool is_smaller = benchmark_is_costly(impl) && activity->costly_settings != NULL;
+    const bool is_smaller = benchmark_is_costly(impl) && activity->costly_settings != nullptr;
     add_benchmark_text(t, is_smaller ? activity->costly_settings : activity->settings);
     add_benchmark_text(t, condition->settings);
 
     text_add(t, "\nsetup \"%s\"\n",
-             activity->needs != NULL ? activity->needs : "n1 as a leader that commits commands");
+             activity->needs != nullptr ? activity->needs : "n1 as a leader that commits commands");
     add_benchmark_text(
         t, "elect n1\nrun 200ms\npropose n1 \"x=1\"\nexpect acknowledged \"x=1\" within 2s\n");
     add_benchmark_text(t, activity->probe);
@@ -45,7 +45,7 @@ static void add_cell(const struct node_impl *impl, size_t index, struct text *t)
     add_benchmark_text(t, activity->history);
     add_benchmark_text(t, "end setup\n\n");
 
-    if (condition->onset != NULL) text_add(t, "%srun 1s\n", condition->onset);
+    if (condition->onset != nullptr) text_add(t, "%srun 1s\n", condition->onset);
     add_benchmark_text(t, activity->absence);
     add_benchmark_text(t, condition->last);
 
@@ -138,7 +138,7 @@ bool benchmark_scenario(const struct campaign *c, size_t index, uint64_t seed, b
 
 size_t benchmark_first_measured(const struct scenario *s) {
     size_t index = 0;
-    while (strstr(scenario_text(s, s->statements[index].comment), beginning) == NULL) {
+    while (strstr(scenario_text(s, s->statements[index].comment), beginning) == nullptr) {
         index++;
         assert(index < s->statement_count);
     }

@@ -156,7 +156,7 @@ bool benchmark_is_selected(const struct node_impl *impl, size_t index) {
     if (index >= BENCHMARK_CELL_COUNT) return true;
     const struct benchmark_activity *activity = benchmark_activity(index);
     const struct benchmark_condition *condition = benchmark_condition(index);
-    if (activity->has_spare_voters && !node_fits_cluster(impl, 5) && condition->onset != NULL)
+    if (activity->has_spare_voters && !node_fits_cluster(impl, 5) && condition->onset != nullptr)
         return false;
     return !benchmark_is_costly(impl) || activity->rank + condition->rank <= RANKS_MAX;
 }

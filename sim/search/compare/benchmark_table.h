@@ -26,7 +26,7 @@ enum {
     BENCHMARK_IDLE = BENCHMARK_CELL_COUNT - BENCHMARK_CONDITION_COUNT
 };
 
-/* A text that is NULL adds nothing. */
+/* A text that is nullptr adds nothing. */
 struct benchmark_activity {
     const char *name, *title;
     uint32_t rank; /* See benchmark_is_selected(). */

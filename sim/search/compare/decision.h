@@ -3,7 +3,6 @@
 #ifndef DECISION_H
 #define DECISION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* How many more seeds have the signature in the node than in the base. Each value implies those before it,

@@ -45,7 +45,7 @@ struct compared {
     uint64_t outcomes[BASE_OUTCOME_COUNT];
     uint64_t searches, search_hits; /* Those of base_search.h, and those that have found it. */
     uint64_t seed; /* The seed of the example: the one that was examined, or else the first. */
-    char *again, *scenario;  /* Its command, and the path of its scenario; owned, or NULL. */
+    char *again, *scenario;  /* Its command, and the path of its scenario; owned, or nullptr. */
     enum base_answer answer; /* What the base does in that scenario. */
     bool is_shown;           /* It has been reported as a new finding, so its decision is final. */
     /* These are valid after differential_conclude(). */
@@ -74,7 +74,7 @@ struct differential {
     struct benchmark_pairs benchmarks;
 };
 
-/* Returns the place after the last row. C allows no arithmetic on the NULL of an empty comparison. */
+/* Returns the place after the last row. C allows no arithmetic on the nullptr of an empty comparison. */
 static inline const struct compared *differential_end(const struct differential *d) {
     return d->count > 0 ? d->rows + d->count : d->rows;
 }
@@ -102,7 +102,7 @@ bool differential_has_new_hang(const struct differential *d);
 
 /* Returns the checks that the node has violated in any seed. */
 check_set differential_violated_checks(const struct differential *d);
-/* Returns the signatures that the base has with default options, followed by NULL. The caller frees only the
+/* Returns the signatures that the base has with default options, followed by nullptr. The caller frees only the
  * array. */
 const char **differential_base_signatures(const struct differential *d);
 /* True if neither build has the signature any more, because its findings did not repeat. */

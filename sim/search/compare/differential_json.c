@@ -22,7 +22,7 @@ static void put_counts(struct json_writer *w, const struct seed_counts *c) {
 
 static void put_row(struct json_writer *w, const struct compared *row) {
     const struct decision decision = row->decision;
-    json_begin_object(w, NULL);
+    json_begin_object(w, nullptr);
     json_put_string(w, "status", diff_status_name(decision.status));
     json_put_bool(w, "more_frequent", decision.is_more_frequent);
     json_put_uint(w, "rule", decision.rule);
@@ -77,22 +77,22 @@ static bool add_number(struct json_object *object, const char *name, uint64_t *s
 static enum base_answer read_answer(struct json_object *element) {
     const char *name = json_member_text(element, "on_base");
     enum base_answer answer = ANSWER_NONE;
-    for (enum base_answer i = ANSWER_FAILS; i < ANSWER_COUNT && name != NULL; i++)
+    for (enum base_answer i = ANSWER_FAILS; i < ANSWER_COUNT && name != nullptr; i++)
         if (strcmp(name, answer_names[i]) == 0) answer = i;
     return answer;
 }
 
-/* Returns NULL if the element names no signature or kind. */
+/* Returns nullptr if the element names no signature or kind. */
 static struct compared *find_row(struct differential *d, struct json_object *element) {
     const char *name = json_member_text(element, "signature"),
                *kind = json_member_text(element, "kind"),
                *variant = json_member_text(element, "variant");
     char signature[OUTCOME_SIGNATURE_MAX];
     struct text t = text_begin(signature, sizeof signature);
-    struct compared *row = NULL;
-    if (name != NULL) text_add(&t, "%s", name);
-    if (variant != NULL) text_add(&t, VARIANT_SEPARATOR "%s", variant);
-    for (enum outcome_kind i = 0; i <= OUTCOME_HUNG && name != NULL && kind != NULL; i++) {
+    struct compared *row = nullptr;
+    if (name != nullptr) text_add(&t, "%s", name);
+    if (variant != nullptr) text_add(&t, VARIANT_SEPARATOR "%s", variant);
+    for (enum outcome_kind i = 0; i <= OUTCOME_HUNG && name != nullptr && kind != nullptr; i++) {
         if (strcmp(kind, outcome_kind_name(i)) != 0) continue;
         size_t index = differential_row(d, signature, i);
         row = &d->rows[index];
@@ -102,7 +102,7 @@ static struct compared *find_row(struct differential *d, struct json_object *ele
 
 /* A scenario makes the best example, and a command the next best. */
 static int rank_of_example(const struct compared *row) {
-    return 2 * (row->scenario != NULL) + (row->again != NULL);
+    return 2 * (row->scenario != nullptr) + (row->again != nullptr);
 }
 
 static bool take_example(struct compared *row, struct json_object *element, bool is_first) {
@@ -145,10 +145,10 @@ static bool add_outcomes(struct json_object *element, uint64_t sums[BASE_OUTCOME
 static bool add_row(struct differential *d, struct json_object *element) {
     size_t before = d->count;
     struct compared *row = find_row(d, element);
-    if (row == NULL || !take_example(row, element, d->count > before)) return false;
+    if (row == nullptr || !take_example(row, element, d->count > before)) return false;
     struct json_object *defaults = json_member(element, "default_options");
     return add_counts(element, &row->all) &&
-           (defaults == NULL || add_counts(defaults, &row->defaults)) &&
+           (defaults == nullptr || add_counts(defaults, &row->defaults)) &&
            add_outcomes(element, row->outcomes) &&
            add_number(element, "searches", &row->searches) &&
            add_number(element, "search_hits", &row->search_hits) &&
@@ -157,9 +157,9 @@ static bool add_row(struct differential *d, struct json_object *element) {
 
 bool differential_add_json(struct differential *d, struct json_object *member) {
     struct json_object *rows = json_member(member, "signatures");
-    if (d->base == NULL) d->base = json_member_copy(member, "node");
-    if (d->build == NULL) d->build = json_member_copy(member, "build");
-    if (d->base == NULL || d->build == NULL || !json_object_is_type(rows, json_type_array))
+    if (d->base == nullptr) d->base = json_member_copy(member, "node");
+    if (d->build == nullptr) d->build = json_member_copy(member, "build");
+    if (d->base == nullptr || d->build == nullptr || !json_object_is_type(rows, json_type_array))
         return false;
     for (size_t i = 0; i < json_length(rows); i++)
         if (!add_row(d, json_element(rows, i))) return false;

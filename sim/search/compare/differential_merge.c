@@ -31,7 +31,7 @@ static bool keep(struct differential *d, const struct listed_finding *f) {
 
 bool differential_merge(struct differential *d, struct merge *m) {
     size_t kept = 0, others = 0;
-    if (m->input->known->path != NULL) {
+    if (m->input->known->path != nullptr) {
         verdict_add(&m->verdict, EXIT_USAGE, "input",
                     "--known cannot be used with shards of --base");
         return false;

@@ -12,7 +12,7 @@ void differential_add_answer(struct text *t, const char *before, const struct co
                                         [ANSWER_FAILS_VARIED] = "fails only a variation of",
                                         [ANSWER_DEVIATES] = "cannot complete",
                                         [ANSWER_COMPLETES] = "passes"};
-    if (row->scenario == NULL) return;
+    if (row->scenario == nullptr) return;
     if (row->answer == ANSWER_NONE) text_add(t, "%ssee %s", before, row->scenario);
     else text_add(t, "%sthe base %s %s", before, verbs[row->answer], row->scenario);
 }
@@ -26,8 +26,8 @@ const char *differential_options_text(const struct compared *row) {
 }
 
 static void add_example(struct text *t, const struct compared *row) {
-    if (row->scenario != NULL) differential_add_answer(t, "; ", row);
-    else if (row->again != NULL) text_add(t, "; reproduce: %s", row->again);
+    if (row->scenario != nullptr) differential_add_answer(t, "; ", row);
+    else if (row->again != nullptr) text_add(t, "; reproduce: %s", row->again);
     else text_add(t, "; see seed %" PRIu64, row->seed);
 }
 

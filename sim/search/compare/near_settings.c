@@ -22,12 +22,12 @@ static_assert(NEAR_SETTINGS_COUNT == SCALED_COUNT * (sizeof eighths / sizeof eig
 
 static bool scale(const struct campaign *c, size_t index, struct cluster_config *config) {
     const char *const *names = scaled[index % SCALED_COUNT];
-    for (size_t i = 0; i < 2 && names[i] != NULL; i++) {
+    for (size_t i = 0; i < 2 && names[i] != nullptr; i++) {
         const struct config_field *field = config_find(names[i]);
-        if (campaign_override_of(c, field) != NULL) return false;
+        if (campaign_override_of(c, field) != nullptr) return false;
         config_set(config, field, config_get(config, field) * eighths[index / SCALED_COUNT] / 8);
     }
-    return config_problem(config) == NULL && config_liveness_problem(config) == NULL;
+    return config_problem(config) == nullptr && config_liveness_problem(config) == nullptr;
 }
 
 bool near_settings_apply(const struct campaign *c, size_t index, struct cluster_config *config) {

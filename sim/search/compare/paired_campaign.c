@@ -20,7 +20,7 @@ static uint64_t seed_at(const struct campaign *c, uint64_t index) {
 struct option_values paired_campaign_options(const struct paired_campaign *s, uint64_t seed) {
     struct cluster_config config;
     struct choices choices;
-    campaign_draw(s->campaign, seed, NULL, &config, &choices);
+    campaign_draw(s->campaign, seed, nullptr, &config, &choices);
     return config.options;
 }
 
@@ -93,21 +93,21 @@ static void add_seed(struct compared *row, const struct occurrence *o, struct se
 }
 
 static void count_node(struct paired_campaign *s) {
-    const struct occurrence *unmatched = NULL;
+    const struct occurrence *unmatched = nullptr;
     for (size_t i = 0; i < s->of_node.count; i++) {
         struct occurrence *o = &s->of_node.items[i];
         struct compared *row = &s->differential.rows[o->row];
-        if (seed_counts_node(&row->all) == 0 && row->again == NULL) row->seed = o->seed;
+        if (seed_counts_node(&row->all) == 0 && row->again == nullptr) row->seed = o->seed;
         s->differential.affected += i == 0 || o[-1].seed != o->seed;
         o->is_unmatched = !has_match(&s->of_base, o);
         if (!o->is_unmatched) {
             add_seed(row, o, (struct seed_counts){.both = 1});
             continue;
         }
-        if (row->all.only_node == 0 && row->again == NULL) row->seed = o->seed;
+        if (row->all.only_node == 0 && row->again == nullptr) row->seed = o->seed;
         const bool is_hidden = only_first_ends_early(&s->of_base, &s->of_node, o->seed);
         add_seed(row, o, (struct seed_counts){.only_node = 1, .hidden = is_hidden});
-        row->runs += unmatched == NULL || unmatched->seed != o->seed;
+        row->runs += unmatched == nullptr || unmatched->seed != o->seed;
         unmatched = o;
     }
 }
@@ -158,7 +158,7 @@ static size_t row_of(struct paired_campaign *s, const struct outcome *outcome) {
 void paired_campaign_correct(struct paired_campaign *s, struct occurrence *o,
                              const struct outcome *actual) {
     struct occurrences *list = &s->of_node;
-    if (actual != NULL) o->row = row_of(s, actual);
+    if (actual != nullptr) o->row = row_of(s, actual);
     else memmove(o, o + 1, (size_t)(list->items + --list->count - o) * sizeof *o);
     count(s);
 }
@@ -167,15 +167,15 @@ void paired_campaign_correct(struct paired_campaign *s, struct occurrence *o,
 
 struct pass {
     struct paired_campaign *paired;
-    const uint64_t *picks; /* The seeds of the base; NULL: the node runs. */
+    const uint64_t *picks; /* The seeds of the base; nullptr: the node runs. */
     struct campaign_result result;
     bool has_stopped; /* A hang has ended the campaign. */
 };
 
 static struct occurrence *note(struct pass *p, uint64_t seed, size_t row) {
     struct occurrence *o =
-        add_occurrence(p->picks != NULL ? &p->paired->of_base : &p->paired->of_node);
-    *o = (struct occurrence){.seed = p->picks != NULL ? p->picks[seed] : seed, .row = row};
+        add_occurrence(p->picks != nullptr ? &p->paired->of_base : &p->paired->of_node);
+    *o = (struct occurrence){.seed = p->picks != nullptr ? p->picks[seed] : seed, .row = row};
     o->has_default_options = has_default_options(p->paired, o->seed);
     return o;
 }
@@ -213,15 +213,15 @@ static void on_end(void *context, uint64_t seed, uint64_t clock_us) {
     const struct pass *p = context;
     const struct campaign *c = p->paired->campaign;
     struct run_ends *ends = p->paired->ends;
-    if ((p->picks != NULL ? p->picks[seed] : seed) < seed_at(c, 0)) return; /* It is the trial. */
-    if (p->picks != NULL) ends[(p->picks[seed] - c->first) / c->shards].base_us = clock_us;
+    if ((p->picks != nullptr ? p->picks[seed] : seed) < seed_at(c, 0)) return; /* It is the trial. */
+    if (p->picks != nullptr) ends[(p->picks[seed] - c->first) / c->shards].base_us = clock_us;
     else ends[(seed - c->first) / c->shards].node_us = clock_us;
 }
 
 static void on_killed(void *context, uint64_t seed, int signal_number) {
     const struct pass *p = context;
     const struct campaign_watcher *w = p->paired->watcher;
-    w->killed(w->context, p->picks != NULL ? p->picks[seed] : seed, signal_number);
+    w->killed(w->context, p->picks != nullptr ? p->picks[seed] : seed, signal_number);
 }
 
 static void on_progress(void *context, const struct campaign *c, const struct tally *tally,
@@ -238,7 +238,7 @@ static bool is_trial_due(const struct paired_campaign *s) {
 /* Returns false if the campaign is incomplete. The overall result then has the reason. */
 static bool run_pass(struct pass *p, struct campaign c) {
     struct paired_campaign *s = p->paired;
-    struct occurrences *list = p->picks != NULL ? &s->of_base : &s->of_node;
+    struct occurrences *list = p->picks != nullptr ? &s->of_base : &s->of_node;
     const struct campaign_result *r = &p->result;
     c.lists_signatures = c.keep_going = true;
     c.seconds = 0;
@@ -254,7 +254,7 @@ static bool run_pass(struct pass *p, struct campaign c) {
                                    .killed = on_killed,
                                    .progress = on_progress,
                                    .context = p,
-                                   .begins_with_trial = p->picks == NULL && is_trial_due(s)},
+                                   .begins_with_trial = p->picks == nullptr && is_trial_due(s)},
         &p->result);
     if (list->count > 0)
         qsort(list->items, list->count, sizeof list->items[0], compare_occurrences);
@@ -264,7 +264,7 @@ static bool run_pass(struct pass *p, struct campaign c) {
     s->result.error = r->error;
     s->result.has_invalid_seed = r->has_invalid_seed;
     s->result.invalid_seed =
-        r->has_invalid_seed && p->picks != NULL ? p->picks[r->invalid_seed] : r->invalid_seed;
+        r->has_invalid_seed && p->picks != nullptr ? p->picks[r->invalid_seed] : r->invalid_seed;
     memcpy(s->result.invalid_reason, r->invalid_reason, sizeof r->invalid_reason);
     return !interrupt_signal &&
            (p->has_stopped || r->tally.runs - r->has_trial == campaign_seeds(&c));

@@ -10,7 +10,7 @@ static bool counts(const struct benchmark_run *run) {
 }
 
 /* Returns the completed run with the median of that figure, or the worse of two middle runs. Elections and unserved requests are
- * so few that the worst run is taken instead. Returns NULL if no run was completed. */
+ * so few that the worst run is taken instead. Returns nullptr if no run was completed. */
 static const struct benchmark_run *typical_run(const struct benchmark *b, enum figure figure) {
     const struct benchmark_run *sorted[BENCHMARK_SEEDS_MAX];
     uint32_t count = 0;
@@ -21,7 +21,7 @@ static const struct benchmark_run *typical_run(const struct benchmark *b, enum f
             sorted[place] = sorted[place - 1];
         sorted[place] = run;
     }
-    return count == 0 ? NULL : sorted[figure >= FIGURE_ELECTIONS ? count - 1 : count / 2];
+    return count == 0 ? nullptr : sorted[figure >= FIGURE_ELECTIONS ? count - 1 : count / 2];
 }
 
 static size_t reference_of(size_t cell) {
@@ -72,7 +72,7 @@ static double time_limit(const struct service_comparison *c) {
 static double traffic_limit(const struct service_comparison *c) {
     enum { PACKETS_FACTOR = 4, BYTES_FACTOR = 10 };
     const struct benchmark_run *idle = typical_run(&c->benchmarks[BENCHMARK_IDLE], c->figure);
-    if (idle == NULL) return INFINITY;
+    if (idle == nullptr) return INFINITY;
     const double longer_us = larger((double)c->run->elapsed_us - (double)c->reference->elapsed_us,
                                     (double)c->timing->election_us_max);
     const double heartbeats = (double)idle->figures[c->figure] * longer_us /
@@ -133,7 +133,7 @@ bool service_judge(const struct benchmark benchmarks[BENCHMARK_COUNT], size_t ce
     for (size_t i = 0; i < sizeof causes_first / sizeof causes_first[0]; i++) {
         c.figure = causes_first[i];
         c.reference = typical_run(&benchmarks[reference_of(cell)], c.figure);
-        if (c.reference == NULL) return false;
+        if (c.reference == nullptr) return false;
         uint32_t exceeding = 0;
         for (c.run = b->runs; c.run < b->runs + b->run_count; c.run++) {
             const double limit = is_healthy ? limit_when_healthy(&c) : limit_under_condition(&c);
@@ -141,7 +141,7 @@ bool service_judge(const struct benchmark benchmarks[BENCHMARK_COUNT], size_t ce
                 continue;
             const bool has_reference = !is_healthy || c.figure == FIGURE_TIME;
             *out = (struct poor_service){cell,     reference_of(cell),
-                                         c.run,    has_reference ? c.reference : NULL,
+                                         c.run,    has_reference ? c.reference : nullptr,
                                          c.figure, limit};
         }
         if (exceeding > share * b->seeds) return true;
@@ -158,7 +158,7 @@ bool service_run_cells(const struct campaign *c, struct benchmark benchmarks[BEN
     if (!benchmarks_run(c, benchmarks)) return false;
     for (size_t i = 0; i < BENCHMARK_CELL_COUNT; i++)
         if (benchmark_is_selected(c->impl, i) &&
-            typical_run(&benchmarks[benchmark_healthy(i)], FIGURE_TIME) != NULL)
+            typical_run(&benchmarks[benchmark_healthy(i)], FIGURE_TIME) != nullptr)
             benchmarks[i].seeds_wanted = seeds;
     return benchmarks_run(c, benchmarks);
 }

@@ -12,7 +12,7 @@
 struct poor_service {
     size_t benchmark, reference; /* Their indexes. */
     const struct benchmark_run *run;
-    const struct benchmark_run *reference_run; /* NULL: the limit does not depend on a run. */
+    const struct benchmark_run *reference_run; /* nullptr: the limit does not depend on a run. */
     enum figure figure;
     double limit; /* In the unit of the figure. */
 };

@@ -13,7 +13,7 @@ static const char *find_in_packets(const struct activity *trial) {
     if (trial->has_sent_late)
         return "the node sends, but not within four election timeouts: use the timeouts of "
                "host_config, or declare its own in host_impl";
-    if (trial->has_sent) return NULL;
+    if (trial->has_sent) return nullptr;
     if (!trial->has_timer)
         return "the node never calls send(): start() must set a timer that leads to an election";
     return "the node never calls send(), although its timers fire: they must lead to an election, "
@@ -22,7 +22,7 @@ static const char *find_in_packets(const struct activity *trial) {
 
 /* A command was applied, so there were a term, a leader and a committed entry to report. */
 static const char *find_in_status(const struct activity *trial, enum level level) {
-    if (!trial->has_applied) return NULL;
+    if (!trial->has_applied) return nullptr;
     if (level >= LEVEL_ROLE && !trial->has_term)
         return "status() always reports term 0: fill in role, term, vote and leader, or declare "
                "level 0";
@@ -30,13 +30,13 @@ static const char *find_in_status(const struct activity *trial, enum level level
         return "status() never reports a leader, although commands are applied";
     if (level >= LEVEL_LOG && !(trial->has_entry && trial->has_commit))
         return "status() always reports 0 for commit or last: fill in both, or declare level 1";
-    return NULL;
+    return nullptr;
 }
 
 static const char *find_in_files(const struct activity *trial, const struct node_impl *impl) {
     if (!trial->has_applied || trial->has_synced ||
         node_requires(impl, HOST_NO_POWER_LOSS | HOST_NO_CRASHES))
-        return NULL;
+        return nullptr;
     if (!trial->has_written)
         return "the node writes no file: it must keep its term, vote and log in the host's files";
     return "the node never syncs its writes: call sync() before it sends, or declare "
@@ -52,7 +52,7 @@ static const char *find_in_commands(const struct activity *trial) {
     if (trial->has_forgotten)
         return "a restart of all nodes loses committed commands: start() must read the term, the "
                "vote and the log back from the files";
-    return NULL;
+    return nullptr;
 }
 
 /* ---- evidence of the failed test ---- */
@@ -70,7 +70,7 @@ static bool names_voter(const struct violation *v) {
 static const char *find_in_probes(const struct violation *v) {
     bool is_of_probe = message_has(v->message, LACKS_SYNC) ||
                        (v->message == MESSAGE_VOTES_NOT_DURABLE && names_voter(v));
-    if (!v->is_found || !is_of_probe) return NULL;
+    if (!v->is_found || !is_of_probe) return nullptr;
     return "a copy of the node, started on its synced files, lacks this: sync before send(), and "
            "read everything back in start()";
 }
@@ -80,7 +80,7 @@ static const char *find_in_snapshots(const struct activity *a) {
         return "a node that has taken a snapshot does not call restore() when it restarts";
     if (a->has_skipped_install && !a->has_installed)
         return "snapshots are taken, but never restored: a follower must pass one to restore()";
-    return NULL;
+    return nullptr;
 }
 
 /* ---- both ---- */
@@ -90,17 +90,17 @@ static const char *find_mistake(const struct node_test *test, const struct activ
     const struct node_impl *impl = test->job.impl;
     enum level level = needs_level(impl, &(struct cluster_config){.observe = test->job.observe});
     const char *mistake = find_in_packets(trial);
-    if (mistake == NULL) mistake = find_in_status(trial, level);
-    if (mistake == NULL) mistake = find_in_files(trial, impl);
-    if (mistake == NULL) mistake = find_in_probes(&test->result.play.violation);
-    if (mistake == NULL) mistake = find_in_commands(trial);
-    return mistake != NULL ? mistake : find_in_snapshots(&test->activity);
+    if (mistake == nullptr) mistake = find_in_status(trial, level);
+    if (mistake == nullptr) mistake = find_in_files(trial, impl);
+    if (mistake == nullptr) mistake = find_in_probes(&test->result.play.violation);
+    if (mistake == nullptr) mistake = find_in_commands(trial);
+    return mistake != nullptr ? mistake : find_in_snapshots(&test->activity);
 }
 
 /* A crash, a panic and a breach of the interface explain themselves. */
 static bool needs_hint(const struct node_test *test) {
     const struct violation *v = &test->result.play.violation;
-    if (test->hint != NULL || !test->result.has_failed || test->result.has_died) return false;
+    if (test->hint != nullptr || !test->result.has_failed || test->result.has_died) return false;
     if (v->is_found && (v->check == CHECK_PANIC || v->check == CHECK_CONTRACT)) return false;
     return node_facts(test->job.impl)->has_declarations;
 }

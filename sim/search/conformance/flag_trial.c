@@ -83,7 +83,7 @@ static bool is_known(const struct flag_trial *t, const struct violation *v) {
 static bool note_test(void *context, struct node_test *test) {
     struct flag_trial *t = context;
     uint64_t number = 0, count = 0;
-    while (node_suite[count].name != NULL) count++;
+    while (node_suite[count].name != nullptr) count++;
     while (node_suite[number].name != test->name) number++;
     if (test->verdict == NODE_TEST_FAILED && !is_known(t, &test->result.play.violation))
         finding_table_add(&t->tests, test->description, number);
@@ -98,7 +98,7 @@ bool flag_trial_run_tests(struct flag_trial *t, uint64_t number) {
                                  .observe = t->setup->observe,
                                  .ignored = &t->setup->campaign->ignored,
                                  .must_be_tested = true};
-    for (uint64_t i = 0, count = 0; node_suite[i].name != NULL; i++) {
+    for (uint64_t i = 0, count = 0; node_suite[i].name != nullptr; i++) {
         const char *name = node_suite[i].name;
         if (number != FLAG_TRIAL_ALL_TESTS && number != i) continue;
         if (strcmp(name, "memory") == 0 || strcmp(name, "determinism") == 0) continue;

@@ -14,7 +14,7 @@ enum { WIDTH = 100 };
 static const struct {
     const char *reveals, *needs;
 } levels[] = {
-    [LEVEL_CALLS] = {"only its calls", NULL},
+    [LEVEL_CALLS] = {"only its calls", nullptr},
     [LEVEL_ROLE] = {"its role", "report role, term, vote and leader in status()"},
     [LEVEL_LOG] = {"its role and log",
                    "report commit, base, base_term and last in status(), and add entry()"},

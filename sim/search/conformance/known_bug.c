@@ -33,7 +33,7 @@ static void classify_failure(const struct scenario *scenario, const struct subje
                              struct known_bug_result *out) {
     const struct play_result *play = &out->played.play;
     out->missing = requirement_broken(scenario, node, play);
-    if (out->missing != NULL) return;
+    if (out->missing != nullptr) return;
     bool is_violated = play->outcome == PLAY_VIOLATED;
     if (out->played.has_died || (is_violated && play->violation.check == CHECK_PANIC)) {
         out->has_other_bug = true;
@@ -49,7 +49,7 @@ void known_bug_prepare(const char *path, const struct scenario *scenario,
                        const struct subject *node, struct known_bug_result *out) {
     *out = (struct known_bug_result){
         .verdict = BUG_INCONCLUSIVE, .path = path, .missing = requirement_missing(scenario, node)};
-    if (out->missing != NULL) return;
+    if (out->missing != nullptr) return;
     out->job = job_of_scenario(scenario, node->impl);
     out->job.observe = node->observe;
     out->job.ignored = node->ignored;
@@ -57,7 +57,7 @@ void known_bug_prepare(const char *path, const struct scenario *scenario,
 
 void known_bug_decide(const struct job_result *played, const struct subject *node,
                       struct known_bug_result *out) {
-    if (out->missing != NULL) return;
+    if (out->missing != nullptr) return;
     out->played = *played;
     if (played->has_failed) classify_failure(out->job.scenario, node, out);
     else out->verdict = BUG_NOT_REPRODUCED;

@@ -91,11 +91,11 @@ static const struct row {
 };
 
 bool known_bug_has_signature(const char *path, const char *signature) {
-    const char *slash = strrchr(path, '/'), *name = slash != NULL ? slash + 1 : path;
+    const char *slash = strrchr(path, '/'), *name = slash != nullptr ? slash + 1 : path;
     const size_t length = strcspn(name, "-");
     for (const struct row *row = rows; row < rows + sizeof rows / sizeof rows[0]; row++) {
         if (strlen(row->id) != length || strncmp(row->id, name, length) != 0) continue;
-        for (const char *const *pattern = row->patterns; *pattern != NULL; pattern++)
+        for (const char *const *pattern = row->patterns; *pattern != nullptr; pattern++)
             if (pattern_matches(*pattern, signature)) return true;
     }
     return false;

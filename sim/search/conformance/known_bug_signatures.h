@@ -4,8 +4,6 @@
 #ifndef KNOWN_BUG_SIGNATURES_H
 #define KNOWN_BUG_SIGNATURES_H
 
-#include <stdbool.h>
-
 /* The name of the scenario's file starts with the id of the bug and a hyphen. */
 bool known_bug_has_signature(const char *path, const char *signature);
 

@@ -162,7 +162,7 @@ static void run_round(struct test_context *s, uint32_t seed) {
     for (uint32_t node = 1; node <= NODES; node++) replicas_start(s->replicas, node, 0, false);
     s->test->play(s);
     const struct violation *outcome = replicas_violation(s->replicas);
-    if (outcome == NULL) return;
+    if (outcome == nullptr) return;
     char signature[sizeof s->result.cause];
     struct text t = text_begin(signature, sizeof signature);
     violation_add_signature(&t, outcome);
@@ -190,7 +190,7 @@ static void run_in_child(void *context) {
     struct test_context *s = context;
     for (uint32_t i = 0; i < COMMANDS; i++) s->states[i + 1] = hash_apply(s->states[i], 1, i + 1);
     s->replicas = replicas_new(s->impl, s->model);
-    if (s->replicas == NULL) {
+    if (s->replicas == nullptr) {
         os_fail_allocation();
         subprocess_fail();
     }
@@ -212,10 +212,10 @@ static void record_machine_crash(struct test_context *s, const struct subprocess
 bool machine_test_run(const struct machine_test *test, const struct machine_impl *impl,
                       const struct machine_impl *model, struct machine_test_result *out) {
     struct test_context *s = shared_memory_new(sizeof *s);
-    if (s == NULL) return false;
+    if (s == nullptr) return false;
     *s = (struct test_context){.test = test,
                                .impl = impl,
-                               .model = test->needs == MACHINE_TEST_MODEL ? model : NULL,
+                               .model = test->needs == MACHINE_TEST_MODEL ? model : nullptr,
                                .activity = "starts"};
     struct subprocess child = {
         .work = run_in_child, .context = s, .progress = &s->progress, .hang_seconds = HANG_SECONDS};
@@ -231,8 +231,8 @@ const char *machine_test_missing(const struct machine_test *test, const struct m
                                  const struct machine_impl *model) {
     if (test->needs == MACHINE_TEST_RETRIES && !(impl->supports & MACHINE_HAS_RETRIES))
         return "MACHINE_HAS_RETRIES";
-    if (test->needs == MACHINE_TEST_FILES && impl->open == NULL) return "open()";
-    return test->needs == MACHINE_TEST_MODEL && model == NULL ? "--model" : NULL;
+    if (test->needs == MACHINE_TEST_FILES && impl->open == nullptr) return "open()";
+    return test->needs == MACHINE_TEST_MODEL && model == nullptr ? "--model" : nullptr;
 }
 
 const struct machine_test machine_suite[] = {

@@ -26,7 +26,7 @@ struct machine_test_result {
     char cause[80]; /* The signature of a violation, or "crash", "hang", "leak" or "one-command". */
 };
 
-/* Returns what the test needs and the machine lacks, or NULL. `model` may be NULL. */
+/* Returns what the test needs and the machine lacks, or nullptr. `model` may be nullptr. */
 const char *machine_test_missing(const struct machine_test *test, const struct machine_impl *impl,
                                  const struct machine_impl *model);
 /* Returns false after Ctrl-C, or with os_error set. */

@@ -53,19 +53,19 @@ static const char *missing_subject(const struct node_test *test, const struct ac
         return "a leader that compacts its log on request, and then sends its snapshot";
     if ((is_test(test, "own-snapshot") || is_test(test, "slow-snapshot")) && !a->has_loaded)
         return "a snapshot on request, from which the node restarts";
-    return NULL;
+    return nullptr;
 }
 
 static const char *reason_to_skip(const struct node_test *test, const struct subject *node) {
-    if (test->result.has_died) return NULL;
+    if (test->result.has_died) return nullptr;
     if (!test->result.has_failed) return missing_subject(test, &test->activity);
     return requirement_unmet(&test->scenario, node, &test->result.play);
 }
 
 static enum node_test_setup outcome_of_setup(const struct node_test *test) {
-    if (scenario_find(&test->scenario, FORM_SETUP) == NULL) return NODE_SETUP_NONE;
+    if (scenario_find(&test->scenario, FORM_SETUP) == nullptr) return NODE_SETUP_NONE;
     bool has_failed =
-        !test->result.has_died && requirement_of_setup(&test->scenario, &test->result.play) != NULL;
+        !test->result.has_died && requirement_of_setup(&test->scenario, &test->result.play) != nullptr;
     return has_failed ? NODE_SETUP_FAILED : NODE_SETUP_PASSED;
 }
 
@@ -109,7 +109,7 @@ static void write_signature(const struct node_test *test, char signature[OUTCOME
  * the bug because no earlier test has failed with it. In that case it fails under another description. */
 static void skip_if_cut_short(struct node_test *test, const struct node_test *first) {
     char own[OUTCOME_SIGNATURE_MAX], other[OUTCOME_SIGNATURE_MAX];
-    if (!test->job.is_repeated || test->difference != NULL) return;
+    if (!test->job.is_repeated || test->difference != nullptr) return;
     write_signature(test, own);
     for (const struct node_test *earlier = first; earlier < test && own[0] != 0; earlier++) {
         write_signature(earlier, other);
@@ -131,7 +131,7 @@ static bool prepare_test(const struct embedded_text *source, const struct subjec
     out->missing = requirement_missing(&out->scenario, node);
     if (is_test(out, "memory") && node_facts(node->impl)->is_program)
         out->missing = "a node in a shared library"; /* Its heap is in another process. */
-    if (out->missing != NULL) return true;
+    if (out->missing != nullptr) return true;
     out->job = (struct job){.scenario = &out->scenario,
                             .impl = node->impl,
                             .observe = node->observe,
@@ -148,9 +148,9 @@ static bool decide_test(const struct subject *node, struct node_test *out) {
     if (out->job.is_repeated && !compare_runs(out)) return false;
     out->setup = outcome_of_setup(out);
     out->missing = reason_to_skip(out, node);
-    if (out->missing != NULL) return true;
+    if (out->missing != nullptr) return true;
     bool has_failed = out->result.has_failed;
-    bool is_good = !has_failed && out->result.leaked_bytes == 0 && out->difference == NULL;
+    bool is_good = !has_failed && out->result.leaked_bytes == 0 && out->difference == nullptr;
     out->verdict = is_good ? NODE_TEST_PASSED : NODE_TEST_FAILED;
     return true;
 }
@@ -202,8 +202,8 @@ static bool finish_test(void *context, size_t index, const struct job_result *re
         test->difference = test->unconfirmed;
         return r->handler(r->context, test);
     }
-    if (test->missing == NULL && !try_other_setups(r, test, r->sources[index].text)) return false;
-    if (test->missing == NULL && !decide_test(r->node, test)) return false;
+    if (test->missing == nullptr && !try_other_setups(r, test, r->sources[index].text)) return false;
+    if (test->missing == nullptr && !decide_test(r->node, test)) return false;
     skip_if_cut_short(test, r->tests);
     return r->handler(r->context, test);
 }
@@ -211,7 +211,7 @@ static bool finish_test(void *context, size_t index, const struct job_result *re
 bool node_tests_run(const struct embedded_text *sources, const struct subject *node,
                     uint32_t workers, node_test_handler *handler, void *context) {
     size_t count = 0;
-    while (sources[count].name != NULL) count++;
+    while (sources[count].name != nullptr) count++;
     struct node_test *tests = exit_if_null(calloc(count + 1, sizeof *tests));
     struct job *jobs = exit_if_null(calloc(count + 1, sizeof *jobs));
     struct suite_run run = {sources, tests, node, handler, context, 0};

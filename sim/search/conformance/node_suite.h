@@ -59,8 +59,8 @@ struct node_test {
     enum node_test_setup setup;
     /* NODE_TEST_UNSUPPORTED: what the test needs; borrowed like `description`. */
     const char *missing;
-    const char *hint; /* The causes of `difference`, or the mistake of diagnosis.h, or NULL. */
-    const char *difference; /* NODE_TEST_FAILED: which runs of one seed differ; NULL: none do. */
+    const char *hint; /* The causes of `difference`, or the mistake of diagnosis.h, or nullptr. */
+    const char *difference; /* NODE_TEST_FAILED: which runs of one seed differ; nullptr: none do. */
     char unconfirmed[CONFIRMATION_TEXT_SIZE]; /* The text of one such difference. */
 };
 

@@ -13,7 +13,7 @@ static const char elect_line[] = "\nelect n1\n";
 uint32_t other_setups_count(const struct scenario *s, size_t failed, bool sees_roles) {
     const struct setup setup = setup_read(s, 1);
     const struct statement *elect = scenario_find(s, FORM_ELECT), *last = &s->statements[failed];
-    if (elect == NULL) return scenario_find(s, FORM_DROP_ALL) != NULL ? 1 : 0;
+    if (elect == nullptr) return scenario_find(s, FORM_DROP_ALL) != nullptr ? 1 : 0;
     bool has_lost = sees_roles ? last == elect : last < scenario_find(s, FORM_SETUP_END);
     return has_lost && !setup.is_manual ? setup.settings.config.nodes : 0;
 }
@@ -54,6 +54,6 @@ static void add_without_loss(struct text *out, const char *test) {
 }
 
 void other_setups_write(struct text *out, const char *test, uint32_t number, bool sees_roles) {
-    if (strstr(test, elect_line) != NULL) add_with_winner(out, test, number + 1, sees_roles);
+    if (strstr(test, elect_line) != nullptr) add_with_winner(out, test, number + 1, sees_roles);
     else add_without_loss(out, test);
 }

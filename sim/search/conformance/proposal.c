@@ -57,7 +57,7 @@ static const struct candidate concessions[] = {
     {FLAG_REQUIREMENT, HOST_NO_POWER_LOSS, .excluded_by = HOST_NO_CRASHES},
     {FLAG_REQUIREMENT, HOST_NO_CRASHES, .level = LEVEL_CALLS},
 };
-_Static_assert(COUNT(capabilities) + COUNT(concessions) <= PROPOSAL_RESULTS_MAX, "all have room");
+static_assert(COUNT(capabilities) + COUNT(concessions) <= PROPOSAL_RESULTS_MAX, "all have room");
 
 uint32_t proposal_capabilities(void) {
     uint32_t set = 0;
@@ -137,7 +137,7 @@ static const struct finding_row *find_added(const struct search *s, const struct
         if (finding_table_has(&s->out->erratic, row->signature)) continue;
         if (is_added(row->findings, finding_table_count(bare, row->signature))) return row;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* The result of trying some capabilities together. */
@@ -155,22 +155,22 @@ static void attempt(struct search *s, uint32_t added, struct attempt *out) {
     char purpose[40];
     snprintf(purpose, sizeof purpose, "trying %d flags", __builtin_popcount(added));
     struct flag_trial t = trial_with(s, added, purpose);
-    const struct finding_row *row = NULL;
+    const struct finding_row *row = nullptr;
     bool has_tested = false;
     *out = (struct attempt){0};
-    while (row == NULL && !s->is_aborted && flag_trial_has_seeds_left(&t)) {
+    while (row == nullptr && !s->is_aborted && flag_trial_has_seeds_left(&t)) {
         s->is_aborted = !flag_trial_run_seeds(&t);
         finding_table_sort(&t.findings);
         row = find_added(s, &t.findings, &bare->findings);
-        if (row != NULL) name_failure(&out->result, FLAG_FAILS, row, t.tally.runs);
+        if (row != nullptr) name_failure(&out->result, FLAG_FAILS, row, t.tally.runs);
         const bool is_due = t.tally.runs >= SEEDS_BEFORE_TESTS || !flag_trial_has_seeds_left(&t);
-        if (row != NULL || s->is_aborted || has_tested || !is_due) continue;
+        if (row != nullptr || s->is_aborted || has_tested || !is_due) continue;
         has_tested = true;
         s->is_aborted = !flag_trial_run_tests(&t, FLAG_TRIAL_ALL_TESTS);
         row = find_added(s, &t.tests, &bare->tests);
-        if (row != NULL) name_failure(&out->result, FLAG_FAILS, row, 0);
+        if (row != nullptr) name_failure(&out->result, FLAG_FAILS, row, 0);
     }
-    if (row != NULL) out->place = row->first_seed;
+    if (row != nullptr) out->place = row->first_seed;
     out->tally = t.tally;
     out->has_mostly_failed = mostly_fails(&t);
     flag_trial_free(&t);
@@ -327,7 +327,7 @@ static struct finding_row *find_hidden(const struct finding_table *open,
         if (open->rows[i].findings >= SIGNIFICANT_RUNS &&
             !has_any_variant(now, open->rows[i].signature))
             return &open->rows[i];
-    return NULL;
+    return nullptr;
 }
 
 /* A failure also disappears if the runs end earlier in another one, so more seeds must pass too. The
@@ -342,16 +342,16 @@ static void try_concession(struct search *s, const struct candidate *c,
     t.seeds = bare->tally.runs;
     t.flags.bits[c->kind] |= c->bit;
     if ((bare->flags.bits[c->kind] & c->bit) || !applies(s->setup, c, t.flags) ||
-        node_redeclare(s->setup->campaign->impl, t.flags) == NULL)
+        node_redeclare(s->setup->campaign->impl, t.flags) == nullptr)
         return;
     while (!s->is_aborted && flag_trial_has_seeds_left(&t) &&
-           find_hidden(open, &t.findings) != NULL)
+           find_hidden(open, &t.findings) != nullptr)
         s->is_aborted = !flag_trial_run_seeds(&t);
     struct finding_row *row = find_hidden(open, &t.findings);
-    if (row != NULL && t.flawed_runs + SIGNIFICANT_RUNS <= bare->flawed_runs) {
+    if (row != nullptr && t.flawed_runs + SIGNIFICANT_RUNS <= bare->flawed_runs) {
         name_failure(&result, FLAG_HIDES, row, t.tally.runs);
         s->out->results[s->out->count++] = result;
-        for (; row != NULL; row = find_hidden(open, &t.findings)) row->findings = 0;
+        for (; row != nullptr; row = find_hidden(open, &t.findings)) row->findings = 0;
     }
     flag_trial_free(&t);
 }

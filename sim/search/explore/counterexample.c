@@ -90,7 +90,7 @@ void counterexample_add(struct explorer *x, struct scenario *s) {
     else if (x->signal == SIGVTALRM) text_add(&t, "# The last action does not return.");
     else text_add(&t, "expect death");
     struct explore_step *steps = malloc((x->depth + 1) * sizeof steps[0]);
-    if (steps == NULL) {
+    if (steps == nullptr) {
         s->has_failed = true;
         return;
     }
@@ -121,12 +121,12 @@ bool counterexample_save(struct explorer *x, const struct outcome *outcome, stru
     sigaction(SIGINT, &fatal, &interrupt);
     sigaction(SIGTERM, &fatal, &terminate);
     confine_call(add_confined, &(struct addition){x, s});
-    sigaction(SIGINT, &interrupt, NULL);
-    sigaction(SIGTERM, &terminate, NULL);
+    sigaction(SIGINT, &interrupt, nullptr);
+    sigaction(SIGTERM, &terminate, nullptr);
 
     *error = (struct store_error){.text = "cannot save the counterexample: out of memory"};
     outcome_signature(outcome, signature);
     *text = outcome->kind == OUTCOME_HUNG ? scenario_to_text(s) : kept_test_text(s, signature);
-    return *text != NULL && !s->has_failed &&
+    return *text != nullptr && !s->has_failed &&
            store_file(path, STORE_SCENARIO, *text, strlen(*text), error);
 }

@@ -100,7 +100,7 @@ static uint32_t gather_run(struct explore_batch *b, uint32_t first, size_t strid
     if (count == 0) return i;
     void *room = u32_list_next(&b->candidates, count * POINTER_SIZE);
     const uint32_t **out = (const uint32_t **)room;
-    for (size_t j = 0; j < count && out != NULL; j++) out[j] = &words->items[begin + j * stride];
+    for (size_t j = 0; j < count && out != nullptr; j++) out[j] = &words->items[begin + j * stride];
     return i;
 }
 
@@ -211,7 +211,7 @@ static enum explore_end end_of(struct explorer *x) {
         return EXPLORE_DIED;
     }
     if (x->is_stopped) return interrupt_signal ? EXPLORE_INTERRUPTED : EXPLORE_TIME;
-    return checks_violation(checks) != NULL ? EXPLORE_VIOLATED : EXPLORE_UNDECIDED;
+    return checks_violation(checks) != nullptr ? EXPLORE_VIOLATED : EXPLORE_UNDECIDED;
 }
 
 /* Returns EXPLORE_COMPLETE if no limit is reached. */
@@ -270,7 +270,7 @@ static enum explore_end search(struct explorer *x) {
         x->expanding = done;
         x->next = done->has_failed ? done->first + done->count : find_next(x);
         if (done->has_failed) return end_of(x);
-        if (x->progress != NULL) x->progress(x->context, x);
+        if (x->progress != nullptr) x->progress(x->context, x);
         enum explore_end end = find_limit(x);
         bool has_finding = x->inserting->has_failed && !transition_cache_has_failed(&x->cache);
         if (end != EXPLORE_COMPLETE && !has_finding) return end;
@@ -288,7 +288,7 @@ enum explore_end explore_run(struct explorer *x, const struct explore_limits *li
          x->shard_groups < SHARD_COUNT && 2 * x->shard_groups <= 1 + x->pool.count;)
         x->shard_groups *= 2;
     enum explore_end end = search(x);
-    transition_cache_share(&x->cache, NULL);
+    transition_cache_share(&x->cache, nullptr);
     thread_pool_end(&x->pool);
     return end;
 }

@@ -12,8 +12,6 @@
 #ifndef EXPLORE_H
 #define EXPLORE_H
 
-#include <stdalign.h>
-
 #include "base/os/thread_pool.h"
 #include "successor.h"
 
@@ -74,7 +72,7 @@ struct explorer {
     uint64_t node_calls;      /* The codec's counter at the last tick (crash_trap.h) ... */
     uint64_t stuck_ticks;     /* ... and the ticks since it changed. */
     double seconds;           /* For the caller: the time that a saved search has taken. */
-    void (*progress)(void *context, const struct explorer *); /* Called often; may be NULL. */
+    void (*progress)(void *context, const struct explorer *); /* Called often; may be nullptr. */
     void *context;
 };
 

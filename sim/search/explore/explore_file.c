@@ -26,10 +26,10 @@ struct progress {
 char *explore_describe(const struct explorer *x, const struct scenario *start) {
     const struct simulator *s = x->cache.codec.simulator;
     const uint8_t *most = x->cache.codec.bounds.most;
-    char *text = NULL;
+    char *text = nullptr;
     size_t size = 0;
     FILE *file = open_memstream(&text, &size);
-    if (file == NULL) return NULL;
+    if (file == nullptr) return nullptr;
     fprintf(file, "build %s\nnode build %s\nlogs of %u entries\n", build_id,
             node_build_id(s->cluster->impl), s->cluster->impl->log_max);
     for (int i = 0; i < BOUND_COUNT; i++)
@@ -40,7 +40,7 @@ char *explore_describe(const struct explorer *x, const struct scenario *start) {
     scenario_print(start, file);
     if (fclose(file) == 0) return text;
     free(text);
-    return NULL;
+    return nullptr;
 }
 
 /* ---- writing ---- */
@@ -211,7 +211,7 @@ bool explore_load(struct explorer *x, const char *about, const char *path,
         text_add(&out, "%s", strerror(errno));
     } else {
         size_t size = (size_t)status.st_size;
-        char *file = size == 0 ? MAP_FAILED : mmap(NULL, size, PROT_READ, MAP_PRIVATE, fd, 0);
+        char *file = size == 0 ? MAP_FAILED : mmap(nullptr, size, PROT_READ, MAP_PRIVATE, fd, 0);
         if (file == MAP_FAILED && size > 0 && errno == ENOMEM)
             text_add(&out, "%s", strerror(errno));
         else load(x, about, file, file == MAP_FAILED ? 0 : size, &out);

@@ -11,7 +11,7 @@
 #include "run/scenario/scenario.h"
 
 /* Returns the description `about`, which has one line for each input that the states depend on: the
- * builds, the bounds, the checks and the initial state. The caller frees it. NULL: out of memory. */
+ * builds, the bounds, the checks and the initial state. The caller frees it. nullptr: out of memory. */
 char *explore_describe(const struct explorer *x, const struct scenario *start);
 
 /* REQUIRES: explore_run() has ended without a failure. */

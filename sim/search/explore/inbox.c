@@ -44,7 +44,7 @@ const struct inbox_insertion *inbox_add(struct inboxes *b, uint32_t inbox, uint3
     const struct insertion_key key = {inbox, packet};
     const struct inbox_insertion *known =
         (const void *)u32_map_find(&b->insertions, &key, INSERTION_KEY_SIZE);
-    if (known != NULL) return known;
+    if (known != nullptr) return known;
     uint32_t list[1 + NETWORK_PACKETS_MAX], size = inbox_size(b, inbox), position = 0;
     struct inbox_insertion insertion = {.event = 1};
     assert(size < NETWORK_PACKETS_MAX);
@@ -58,7 +58,7 @@ const struct inbox_insertion *inbox_add(struct inboxes *b, uint32_t inbox, uint3
     insertion.inbox = intern_add(&b->lists, list, (2 + size) * sizeof list[0]);
     u32_map_add(&b->insertions, &key, &insertion, sizeof insertion / sizeof(uint32_t));
     return inboxes_have_failed(b)
-               ? NULL
+               ? nullptr
                : (const void *)u32_map_find(&b->insertions, &key, INSERTION_KEY_SIZE);
 }
 
@@ -72,7 +72,7 @@ static uint32_t inbox_remove(struct inboxes *b, uint32_t inbox, uint32_t positio
 
 const struct inbox_events *inbox_get_events(struct inboxes *b, uint32_t inbox) {
     const struct inbox_events *known = inbox_find_events(b, inbox);
-    if (known != NULL) return known;
+    if (known != nullptr) return known;
     size_t position = b->events.count;
     uint32_t count = 0;
     u32_list_next(&b->events, 1);
@@ -83,7 +83,7 @@ const struct inbox_events *inbox_get_events(struct inboxes *b, uint32_t inbox) {
     }
     u32_list_next(&b->positions, b->lists.count - b->positions.count); /* New memory is 0. */
     b->events.has_failed |= position >= UINT32_MAX;
-    if (inboxes_have_failed(b)) return NULL;
+    if (inboxes_have_failed(b)) return nullptr;
     b->events.items[position] = count;
     __atomic_store_n(&b->positions.items[inbox], (uint32_t)position + 1, __ATOMIC_RELEASE);
     return inbox_find_events(b, inbox);

@@ -43,7 +43,7 @@ struct insertion_key {
 };
 enum { INSERTION_KEY_SIZE = sizeof(struct insertion_key) / sizeof(uint32_t) };
 /* Adds a packet, and caches the result in `insertions`. The result is valid until the next call.
- * Returns NULL if memory runs out. */
+ * Returns nullptr if memory runs out. */
 const struct inbox_insertion *inbox_add(struct inboxes *b, uint32_t inbox, uint32_t packet);
 
 /* The deliveries of an inbox, from event 1 on. */
@@ -53,15 +53,15 @@ struct inbox_events {
         uint32_t packet, rest; /* `rest` is the inbox without it. */
     } items[];
 };
-/* Computes and caches the events. The result is valid until the next call. Returns NULL if memory
+/* Computes and caches the events. The result is valid until the next call. Returns nullptr if memory
  * runs out. */
 const struct inbox_events *inbox_get_events(struct inboxes *b, uint32_t inbox);
-/* Returns NULL if the events are not computed yet. Safe for concurrent readers. */
+/* Returns nullptr if the events are not computed yet. Safe for concurrent readers. */
 static inline const struct inbox_events *inbox_find_events(const struct inboxes *b,
                                                            uint32_t inbox) {
-    if (inbox >= b->positions.capacity) return NULL;
+    if (inbox >= b->positions.capacity) return nullptr;
     uint32_t position = __atomic_load_n(&b->positions.items[inbox], __ATOMIC_ACQUIRE);
-    return position != 0 ? (const void *)&b->events.items[position - 1] : NULL;
+    return position != 0 ? (const void *)&b->events.items[position - 1] : nullptr;
 }
 
 #endif

@@ -14,7 +14,7 @@ enum { INTERN_CAPACITY_FIRST = 1024, STRING_SIZE_GUESS = 64 };
 
 static bool grow_numbers(struct intern_table *s, size_t capacity) {
     uint64_t *offsets = realloc(s->offsets, (capacity + 1) * sizeof offsets[0]);
-    if (offsets == NULL) return false;
+    if (offsets == nullptr) return false;
     s->offsets = offsets;
     s->capacity = capacity;
     return true;
@@ -22,7 +22,7 @@ static bool grow_numbers(struct intern_table *s, size_t capacity) {
 
 static bool grow_bytes(struct intern_table *s, size_t capacity) {
     unsigned char *bytes = realloc(s->bytes, capacity);
-    if (bytes == NULL) return false;
+    if (bytes == nullptr) return false;
     s->bytes = bytes;
     s->byte_capacity = capacity;
     return true;
@@ -31,7 +31,7 @@ static bool grow_bytes(struct intern_table *s, size_t capacity) {
 bool intern_begin(struct intern_table *s) {
     *s = (struct intern_table){.slot_count = 2 * INTERN_CAPACITY_FIRST};
     s->slots = large_memory_new(s->slot_count * sizeof s->slots[0]);
-    bool has_memory = s->slots != NULL && grow_numbers(s, INTERN_CAPACITY_FIRST) &&
+    bool has_memory = s->slots != nullptr && grow_numbers(s, INTERN_CAPACITY_FIRST) &&
                       grow_bytes(s, (size_t)INTERN_CAPACITY_FIRST * STRING_SIZE_GUESS);
     if (has_memory) s->offsets[0] = 0;
     else intern_free(s);

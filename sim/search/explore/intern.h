@@ -3,7 +3,6 @@
 #ifndef INTERN_H
 #define INTERN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

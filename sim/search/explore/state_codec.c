@@ -219,7 +219,7 @@ void state_codec_encode(struct state_codec *s, struct state *out) {
     for (uint32_t i = 0; i < count; i++) {
         uint32_t *inbox = &out->nodes[packet_target(packets[i]) - 1].inbox;
         const struct inbox_insertion *insertion = inbox_add(&s->inboxes, *inbox, packets[i]);
-        if (insertion != NULL) *inbox = insertion->inbox;
+        if (insertion != nullptr) *inbox = insertion->inbox;
     }
 }
 
@@ -300,7 +300,7 @@ bool state_codec_perform(struct state_codec *s, const struct state *from, node_i
     bool is_possible = transition_perform(s->simulator, &transition);
     if (is_possible) checks_compare_node(sim->checks, sim->cluster, id);
     s->node_calls++;
-    if (checks_violation(sim->checks) != NULL || checks_undecided(sim->checks) != NULL)
+    if (checks_violation(sim->checks) != nullptr || checks_undecided(sim->checks) != nullptr)
         return false;
     s->reach = checks_reach(sim->checks);
     if (is_possible) encode_outcome(s, from, id, out);

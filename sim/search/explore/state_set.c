@@ -52,11 +52,11 @@ bool state_set_begin(struct state_set *s, uint32_t nodes) {
     *s = (struct state_set){.state_size = state_size(nodes), .capacity = SET_CAPACITY_FIRST};
     widen_layout(&s->layout, zeros, s->state_size);
     s->rows = large_memory_new(s->capacity * s->layout.size);
-    s->has_failed = s->rows == NULL;
+    s->has_failed = s->rows == nullptr;
     for (struct state_shard *shard = s->shards; shard < s->shards + SHARD_COUNT; shard++) {
         shard->slot_count = SLOTS_FIRST;
         shard->slots = large_memory_new(SLOTS_FIRST * sizeof shard->slots[0]);
-        s->has_failed |= shard->slots == NULL;
+        s->has_failed |= shard->slots == nullptr;
     }
     return !s->has_failed;
 }
@@ -99,7 +99,7 @@ void state_set_reserve(struct state_set *s, size_t count, const struct state *mo
     if (s->has_failed || (capacity == s->capacity && wide.size == s->layout.size)) return;
     unsigned char *rows =
         large_memory_grow(s->rows, s->capacity * s->layout.size, capacity * wide.size);
-    s->has_failed = rows == NULL;
+    s->has_failed = rows == nullptr;
     if (s->has_failed) return;
     s->rows = rows;
     for (size_t i = wide.size != s->layout.size ? s->count : 0; i-- > 0;) {
@@ -140,7 +140,7 @@ static inline uint64_t *find_slot(const struct state_set *s, struct candidates l
 
 uint32_t state_set_find(const struct state_set *s, const uint32_t *candidate) {
     uint64_t *slot = seek_slot(s, candidate[0], candidate[0]);
-    return (uint32_t)*find_slot(s, (struct candidates){NULL, 0}, candidate, slot);
+    return (uint32_t)*find_slot(s, (struct candidates){nullptr, 0}, candidate, slot);
 }
 
 /* ---- deduplication ---- */
@@ -149,7 +149,7 @@ uint32_t state_set_find(const struct state_set *s, const uint32_t *candidate) {
 enum { BLOCK_STATES = 512, AHEAD = 32 };
 struct claim {
     uint32_t hash, position; /* In the list of candidates. */
-    uint64_t *slot;          /* NULL: the state is not new. */
+    uint64_t *slot;          /* nullptr: the state is not new. */
 };
 enum { CLAIM_SIZE = sizeof(struct claim) / sizeof(uint32_t) };
 
@@ -187,7 +187,7 @@ static void deduplicate_block(struct state_set *s, struct candidates list, struc
         struct claim *c = collisions[i];
         c->slot = find_slot(s, list, list.items[c->position], c->slot);
         if (*c->slot == 0) claim_slot(s, c);
-        else c->slot = NULL;
+        else c->slot = nullptr;
     }
 }
 
@@ -212,7 +212,7 @@ void state_set_deduplicate(struct state_set *s, struct candidates list, uint32_t
         deduplicate_block(s, list, block, count);
         for (size_t i = 0; i < count; i++) {
             block[new_count] = block[i];
-            new_count += block[i].slot != NULL;
+            new_count += block[i].slot != nullptr;
         }
         u32_list_add(claims, block, new_count * CLAIM_SIZE);
     }
@@ -236,7 +236,7 @@ void state_set_commit(struct state_set *s, struct candidates list, uint32_t shar
         for (uint32_t i = 1; i < shard_groups; i++)
             if (next[i]->position < next[first]->position) first = i;
         const struct claim *c = next[first]++;
-        if (c->slot == NULL) break;
+        if (c->slot == nullptr) break;
         __builtin_prefetch(row_at(s, number) + ROWS_AHEAD);
         __builtin_prefetch(c[AHEAD].slot);
         *c->slot = (uint64_t)c->hash << 32 | number;

@@ -12,7 +12,6 @@
 #define STATE_SET_H
 
 #include <endian.h>
-#include <stdalign.h>
 
 #include "raftsim/node.h"
 #include "u32_table.h"

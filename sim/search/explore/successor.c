@@ -54,7 +54,7 @@ static bool apply_packets(struct state_codec *codec, const struct step_result *o
     for (uint32_t i = 0; i < o->sent_count; i++) {
         uint32_t *inbox = &nodes[packet_target(packets[i]) - 1].inbox;
         const struct inbox_insertion *insertion = inbox_add(&codec->inboxes, *inbox, packets[i]);
-        if (insertion == NULL) return false;
+        if (insertion == nullptr) return false;
         *inbox = insertion->inbox;
     }
     return true;
@@ -73,7 +73,7 @@ static bool compute_transition(struct transition_cache *p, const struct state *s
                                const struct step_result *o, uint32_t inbox) {
     struct state_node nodes[NODE_MAX];
     if (outcome_is_dependent(o)) o = transition_cache_resolve(p, s, o);
-    if (o == NULL || o->sent_count == 0) return o != NULL;
+    if (o == nullptr || o->sent_count == 0) return o != nullptr;
     memcpy(nodes, s->nodes, p->codec.nodes * sizeof nodes[0]);
     nodes[o->node - 1].inbox = inbox;
     return apply_packets(&p->codec, o, nodes);
@@ -82,7 +82,7 @@ static bool compute_transition(struct transition_cache *p, const struct state *s
 static bool compute_event(struct transition_cache *p, const struct state *s, node_id id,
                           struct inbox_event event) {
     const struct outcomes *answer = transition_cache_get(p, s, id, event.packet);
-    if (answer == NULL) return false;
+    if (answer == nullptr) return false;
     const struct step_result *o = (const void *)answer->words;
     for (uint32_t i = 0; i < answer->count; i++, o = step_result_next(o, p->codec.nodes)) {
         if (!compute_transition(p, s, o, event.rest)) return false;
@@ -98,7 +98,7 @@ bool successors_compute(struct transition_cache *p, const struct state *s) {
     for (node_id id = 1; id <= active_nodes(&p->codec, s); id++) {
         const struct inbox_event own = {.rest = s->nodes[id - 1].inbox};
         const struct inbox_events *events = inbox_get_events(&p->codec.inboxes, own.rest);
-        if (events == NULL) return false;
+        if (events == nullptr) return false;
         for (uint32_t i = 0, bit = bits.first[id]; i <= events->count;
              i++, bit = sleep_next(&bits, id, bit))
             if (!(s->sleep_set & bit) &&
@@ -118,7 +118,7 @@ struct source {
     uint32_t self_loops, local; /* The events looked up so far: see sleep_set.h. */
     uint32_t count;             /* The successors that are written. */
     bool is_known, may_duplicate;
-    const struct inbox_events *events[NODE_MAX]; /* By node, from 0; NULL: not known. */
+    const struct inbox_events *events[NODE_MAX]; /* By node, from 0; nullptr: not known. */
     uint32_t words[STATE_SIZE_MAX +
                    COPY_WORDS]; /* `parent` holds its own number, as its successors need it. */
 };
@@ -168,10 +168,10 @@ static void resolve_dependent(struct group *g, size_t transition_count) {
     u32_map_find_all(&p->dependent, keys, size, count, answers);
     for (size_t i = 0; i < count; i++) {
         const struct step_result *o = answers[i];
-        if (o != NULL && outcome_is_dependent(o))
+        if (o != nullptr && outcome_is_dependent(o))
             o = transition_cache_find_dependent(p, source_state(dependent[i]->from), o);
-        if (o == NULL) dependent[i]->from->is_known = false;
-        dependent[i]->outcome = o != NULL ? o : &none;
+        if (o == nullptr) dependent[i]->from->is_known = false;
+        dependent[i]->outcome = o != nullptr ? o : &none;
     }
 }
 
@@ -194,7 +194,7 @@ static void send_packets(const struct group *g, const struct group_transition **
             const struct group_transition *m = transitions[i];
             const struct inbox_insertion *insertion = insertions[i];
             node_id id = packet_target(keys[i].packet);
-            if (insertion == NULL) {
+            if (insertion == nullptr) {
                 m->from->is_known = false;
                 continue;
             }
@@ -224,7 +224,7 @@ static void write_successors(struct group *g, size_t count) {
     const struct group_transition *world_changers[FIND_MAX], *senders[FIND_MAX];
     size_t world_changer_count = 0, sender_count = 0, stride = 1 + g->set->state_size;
     uint32_t *begin = u32_list_next(g->out, count * stride + COPY_WORDS), *end = begin;
-    if (begin == NULL) return;
+    if (begin == nullptr) return;
     resolve_dependent(g, count);
     for (struct group_transition *m = g->transitions; m < g->transitions + count; m++) {
         if (m->outcome->scope == OUTCOME_NONE) continue;
@@ -252,10 +252,10 @@ static size_t list_transitions(struct group *g, size_t count, size_t event,
     for (uint32_t left = answer->count;; o = step_result_next(o, g->codec->nodes)) {
         uint32_t sleep_set = sleep_after(&g->bits, o, from->self_loops, from->local);
         g->transitions[count++] =
-            (struct group_transition){o, from, NULL, sleep_set, g->events[event].inbox};
+            (struct group_transition){o, from, nullptr, sleep_set, g->events[event].inbox};
         if (from->may_duplicate && g->queries[event].node == 0)
             g->transitions[count++] =
-                (struct group_transition){o, from, NULL, sleep_set, INBOX_SAME};
+                (struct group_transition){o, from, nullptr, sleep_set, INBOX_SAME};
         if (count + 2 > FIND_MAX) {
             write_successors(g, count);
             count = 0;
@@ -271,7 +271,7 @@ static void look_up_events(struct group *g, size_t count) {
     for (size_t i = 0; i < count; i++) {
         const struct outcomes *answer = answers[i];
         const struct group_event e = g->events[i];
-        if (answer == NULL) {
+        if (answer == nullptr) {
             e.from->is_known = false;
             continue;
         }
@@ -315,7 +315,7 @@ static size_t list_events(struct group *g, size_t count, struct source *from) {
     uint32_t active = active_nodes(g->codec, s);
     size_t most = count + active;
     for (uint32_t i = 0; i < active; i++) {
-        if (from->events[i] == NULL) return count;
+        if (from->events[i] == nullptr) return count;
         most += from->events[i]->count;
     }
     if (most > FIND_MAX) {

@@ -184,7 +184,7 @@ static bool act(struct simulator *s, struct action action) {
     action.at_us = s->cluster->clock_us;
     if (cluster_perform(s->cluster, &action) != ACTION_OK) return false;
     checks_observe(s->checks, s->cluster, &s->cluster->record);
-    return checks_violation(s->checks) == NULL;
+    return checks_violation(s->checks) == nullptr;
 }
 
 bool transition_perform(struct simulator *s, const struct transition *transition) {

@@ -6,7 +6,7 @@
 /* ---- performing ---- */
 
 /* Delivers the packet or, if that is 0, performs the transition at that position of the node's
- * list. Returns NULL if a check has fired. */
+ * list. Returns nullptr if a check has fired. */
 static const struct step_result *perform(struct transition_cache *p, const struct state *s,
                                          node_id id, uint32_t packet, uint32_t position) {
     static struct transition transitions[TRANSITIONS_MAX];
@@ -15,7 +15,7 @@ static const struct step_result *perform(struct transition_cache *p, const struc
     if (packet == 0) state_codec_enabled(&p->codec, s, id, transitions);
     if (packet != 0) p->step = (struct explore_step){true, .packet = packet};
     else p->step = (struct explore_step){.transition = transitions[position]};
-    return state_codec_perform(&p->codec, s, id, &p->step, out) ? out : NULL;
+    return state_codec_perform(&p->codec, s, id, &p->step, out) ? out : nullptr;
 }
 
 /* ---- transitions that depend on other nodes ---- */
@@ -63,9 +63,9 @@ const struct step_result *transition_cache_resolve(struct transition_cache *p,
                                                    const struct state *s,
                                                    const struct step_result *dependent) {
     const struct step_result *o = transition_cache_find_dependent(p, s, dependent);
-    if (o != NULL) return outcome_is_dependent(o) ? transition_cache_resolve(p, s, o) : o;
+    if (o != nullptr) return outcome_is_dependent(o) ? transition_cache_resolve(p, s, o) : o;
     o = perform(p, s, dependent->node, dependent->words[0], dependent->words[1]);
-    if (o != NULL) store_dependent(p, s, dependent, o);
+    if (o != nullptr) store_dependent(p, s, dependent, o);
     return o;
 }
 
@@ -81,11 +81,11 @@ static bool compute_outcomes(struct transition_cache *p, const struct state *s, 
     uint32_t count = packet != 0 ? 1 : state_codec_enabled(&p->codec, s, id, transitions);
     struct outcomes answer = {.is_local = true};
     value->count = 0;
-    if (u32_list_next(value, sizeof answer / sizeof(uint32_t)) == NULL) return false;
+    if (u32_list_next(value, sizeof answer / sizeof(uint32_t)) == nullptr) return false;
     for (uint32_t i = 0; i < count; i++) {
         uint32_t words[DEPENDENT_SIZE];
         const struct step_result *o = perform(p, s, id, packet, i);
-        if (o == NULL) return false;
+        if (o == nullptr) return false;
         if (p->codec.reach != REACH_NODE) {
             const struct step_result *dependent = dependent_outcome(p, id, packet, i, words);
             store_dependent(p, s, dependent, o);
@@ -105,7 +105,7 @@ const struct outcomes *transition_cache_get(struct transition_cache *p, const st
                                             node_id id, uint32_t packet) {
     struct query q = packet != 0 ? query_of_packet(s, id, packet) : query_of_node(s, id);
     const uint32_t *known = u32_map_find(&p->known, &q, QUERY_SIZE);
-    if (known == NULL && compute_outcomes(p, s, id, &q))
+    if (known == nullptr && compute_outcomes(p, s, id, &q))
         known = u32_map_find(&p->known, &q, QUERY_SIZE);
     return (const void *)known;
 }

@@ -30,7 +30,7 @@ void transition_cache_free(struct transition_cache *p);
 size_t transition_cache_memory(const struct transition_cache *p);   /* Bytes. */
 bool transition_cache_has_failed(const struct transition_cache *p); /* There was no memory. */
 
-/* Allows the threads of this pool to read the cache while one thread adds to it. NULL ends that. */
+/* Allows the threads of this pool to read the cache while one thread adds to it. nullptr ends that. */
 void transition_cache_share(struct transition_cache *p, struct thread_pool *readers);
 
 /* A query is about the own transitions of a node, or about the delivery of a packet. */
@@ -55,7 +55,7 @@ struct outcomes {
 };
 
 /* Returns the outcomes of the node's own transitions, or of the delivery of `packet` if that is not
- * 0, and performs them on a cache miss. The result is valid until the next call. Returns NULL if a
+ * 0, and performs them on a cache miss. The result is valid until the next call. Returns nullptr if a
  * check has fired or is undecided, or if memory runs out. */
 const struct outcomes *transition_cache_get(struct transition_cache *p, const struct state *s,
                                             node_id id, uint32_t packet);
@@ -77,12 +77,12 @@ static inline void transition_cache_dependent_key(const struct transition_cache 
         key[1 + i] =
             by_parts ? s->nodes[i].part : part_info(&p->codec, s->nodes[i].part)->projection;
 }
-/* Looks up a dependent outcome in that state, and returns NULL on a miss. The result is dependent,
+/* Looks up a dependent outcome in that state, and returns nullptr on a miss. The result is dependent,
  * too, if the transition reads more than projections there. Safe for concurrent readers. */
 const struct step_result *transition_cache_find_dependent(const struct transition_cache *p,
                                                           const struct state *s,
                                                           const struct step_result *dependent);
-/* Resolves a dependent outcome fully, and performs it on a cache miss. Returns NULL as
+/* Resolves a dependent outcome fully, and performs it on a cache miss. Returns nullptr as
  * transition_cache_get() does. */
 const struct step_result *transition_cache_resolve(struct transition_cache *p,
                                                    const struct state *s,

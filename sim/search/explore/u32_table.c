@@ -14,7 +14,7 @@ static uint64_t *free_slot(uint64_t *slots, size_t slot_count, uint32_t hash) {
 bool slots_double(uint64_t **slots, size_t *slot_count) {
     size_t count = 2 * *slot_count;
     uint64_t *doubled = large_memory_new(count * sizeof doubled[0]);
-    if (doubled == NULL) return false;
+    if (doubled == nullptr) return false;
     for (size_t i = 0; i < *slot_count; i++) {
         uint64_t slot = (*slots)[i];
         if (slot != 0) *free_slot(doubled, count, (uint32_t)(slot >> 32)) = slot;
@@ -29,13 +29,13 @@ bool slots_double(uint64_t **slots, size_t *slot_count) {
 
 void u32_list_grow(struct u32_list *l, size_t count) {
     enum { CAPACITY_FIRST = 1024 };
-    if (l->readers != NULL) thread_pool_finish(l->readers);
+    if (l->readers != nullptr) thread_pool_finish(l->readers);
     size_t capacity = l->capacity > 0 ? l->capacity : CAPACITY_FIRST, size = sizeof l->items[0];
     while (capacity - l->count < count) capacity *= 2;
-    uint32_t *items = l->items == NULL
+    uint32_t *items = l->items == nullptr
                           ? large_memory_new(capacity * size)
                           : large_memory_grow(l->items, l->capacity * size, capacity * size);
-    if (items == NULL) {
+    if (items == nullptr) {
         l->has_failed = true;
         return;
     }
@@ -56,7 +56,7 @@ bool u32_map_begin(struct u32_map *m, size_t key_size) {
     *m = (struct u32_map){.key_size = key_size, .slot_count = SLOTS_FIRST};
     m->slots = large_memory_new(m->slot_count * sizeof m->slots[0]);
     u32_list_add(&m->entries, &nothing, 1); /* Place 0 means none. */
-    return m->slots != NULL && !m->entries.has_failed;
+    return m->slots != nullptr && !m->entries.has_failed;
 }
 
 void u32_map_free(struct u32_map *m) {
@@ -72,7 +72,7 @@ size_t u32_map_memory(const struct u32_map *m) {
 /* At most half of the slots are in use. */
 static bool has_free_slot(struct u32_map *m) {
     if (2 * m->count < m->slot_count) return true;
-    if (m->entries.readers != NULL) thread_pool_finish(m->entries.readers);
+    if (m->entries.readers != nullptr) thread_pool_finish(m->entries.readers);
     return slots_double(&m->slots, &m->slot_count);
 }
 

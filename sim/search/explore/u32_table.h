@@ -5,7 +5,6 @@
 #ifndef U32_TABLE_H
 #define U32_TABLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>
@@ -56,7 +55,7 @@ static inline size_t slot_seek(const uint64_t *slots, size_t slot_count, size_t 
 struct u32_list {
     size_t count, capacity;
     uint32_t *items;
-    struct thread_pool *readers; /* NULL: there are none. */
+    struct thread_pool *readers; /* nullptr: there are none. */
     bool has_failed; /* There was no memory for some words, which are not in the list. */
 };
 
@@ -67,10 +66,10 @@ static inline void u32_list_add(struct u32_list *l, const void *words, size_t co
     memcpy(&l->items[l->count], words, count * sizeof l->items[0]);
     l->count += count;
 }
-/* Appends `count` words for the caller to fill. Returns NULL if memory runs out. */
+/* Appends `count` words for the caller to fill. Returns nullptr if memory runs out. */
 static inline uint32_t *u32_list_next(struct u32_list *l, size_t count) {
     if (l->capacity - l->count < count) u32_list_grow(l, count);
-    if (l->has_failed) return NULL;
+    if (l->has_failed) return nullptr;
     l->count += count;
     return &l->items[l->count - count];
 }
@@ -90,14 +89,14 @@ bool u32_map_begin(struct u32_map *m, size_t key_size);
 void u32_map_free(struct u32_map *m);
 size_t u32_map_memory(const struct u32_map *m); /* Bytes in use. */
 
-/* Returns the value of the key, valid until another one is added, or NULL. The caller repeats the
+/* Returns the value of the key, valid until another one is added, or nullptr. The caller repeats the
  * key size so that the compiler can specialise the code. */
 static inline const uint32_t *u32_map_find(const struct u32_map *m, const void *key,
                                            size_t key_size) {
     uint32_t hash = u32_hash(key, key_size);
     for (size_t position = hash;; position++) {
         uint64_t slot = slot_load(m->slots, m->slot_count, position);
-        if (slot == 0) return NULL;
+        if (slot == 0) return nullptr;
         const uint32_t *entry = &m->entries.items[(uint32_t)slot];
         if (slot >> 32 == hash && u32_equal(entry, key, key_size)) return entry + key_size;
     }
@@ -127,7 +126,7 @@ __attribute__((always_inline)) static inline void u32_map_find_all(const struct 
     }
     for (size_t i = 0; i < count; i++) {
         const uint32_t *key = &words[i * key_size], *entry = &entries[positions[i]];
-        if (positions[i] == 0) values[i] = NULL;
+        if (positions[i] == 0) values[i] = nullptr;
         else if (u32_equal(entry, key, key_size)) values[i] = entry + key_size;
         else values[i] = u32_map_find(m, key, key_size);
     }

@@ -19,8 +19,8 @@ static bool for_each_file(const char *directory,
                           void *context) {
     bool is_ok = true;
     DIR *stream = opendir(directory);
-    if (stream == NULL) return true; /* The corpus is new. */
-    for (const struct dirent *entry; is_ok && (entry = readdir(stream)) != NULL;) {
+    if (stream == nullptr) return true; /* The corpus is new. */
+    for (const struct dirent *entry; is_ok && (entry = readdir(stream)) != nullptr;) {
         char path[PATH_MAX];
         struct stat status;
         struct text t = text_begin(path, sizeof path);
@@ -45,7 +45,7 @@ static bool is_input(const char *path) {
     static const char magic[] = "raftsim-bytes ";
     char prefix[sizeof magic] = "";
     FILE *file = fopen(path, "rb");
-    if (file == NULL) return false;
+    if (file == nullptr) return false;
     size_t size = fread(prefix, 1, strlen(magic), file);
     fclose(file);
     return size == strlen(magic) && strcmp(prefix, magic) == 0;
@@ -73,20 +73,20 @@ bool corpus_adopt(const char *directory, uint32_t *count) {
 /* ---- removing inputs ---- */
 
 struct corpus_removal {
-    const char *original; /* The file whose copies are removed; NULL: empty files are. */
+    const char *original; /* The file whose copies are removed; nullptr: empty files are. */
     off_t size;
     uint32_t count;
 };
 
 static bool have_same_bytes(const char *path, const char *other_path) {
     FILE *file = fopen(path, "rb"), *other = fopen(other_path, "rb");
-    bool is_same = file != NULL && other != NULL;
+    bool is_same = file != nullptr && other != nullptr;
     for (int byte = 0; is_same && byte != EOF;) {
         byte = getc(file);
         is_same = byte == getc(other);
     }
-    if (file != NULL) fclose(file);
-    if (other != NULL) fclose(other);
+    if (file != nullptr) fclose(file);
+    if (other != nullptr) fclose(other);
     return is_same;
 }
 
@@ -103,7 +103,7 @@ static bool keep_beside(const char *path, const char *name, const char *original
     char target[PATH_MAX];
     const char *slash = strrchr(original, '/');
     struct text t = text_begin(target, sizeof target);
-    text_add(&t, "%.*s%s", slash != NULL ? (int)(slash + 1 - original) : 0, original, name);
+    text_add(&t, "%.*s%s", slash != nullptr ? (int)(slash + 1 - original) : 0, original, name);
     return !t.is_cut && (link(path, target) == 0 || have_same_bytes(path, target));
 }
 
@@ -111,8 +111,8 @@ static bool remove_file(void *context, const char *path, const char *name) {
     struct corpus_removal *r = context;
     struct stat status;
     if (stat(path, &status) != 0 || status.st_size != r->size) return true;
-    if (r->original != NULL && !have_same_bytes(path, r->original)) return true;
-    if (has_fuzzer_name(name) || (r->original != NULL && keep_beside(path, name, r->original)))
+    if (r->original != nullptr && !have_same_bytes(path, r->original)) return true;
+    if (has_fuzzer_name(name) || (r->original != nullptr && keep_beside(path, name, r->original)))
         r->count += unlink(path) == 0;
     return true;
 }

@@ -9,7 +9,6 @@
 #ifndef CORPUS_H
 #define CORPUS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Links the inputs in the directory itself into `choices`, and counts them. Returns false, with errno

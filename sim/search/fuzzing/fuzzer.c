@@ -42,13 +42,13 @@ bool fuzzer_has_targets(void) {
 /* A target that was built without libFuzzer rejects its options. */
 bool fuzzer_is_built(void) {
     char path[PATH_MAX];
-    struct subprocess_program program = {.arguments = (const char *[]){path, "-help=1", NULL}};
+    struct subprocess_program program = {.arguments = (const char *[]){path, "-help=1", nullptr}};
     struct subprocess child;
-    return find_target(FUZZER_PLANS, path) && subprocess_start_program(&child, program, NULL) &&
+    return find_target(FUZZER_PLANS, path) && subprocess_start_program(&child, program, nullptr) &&
            subprocess_wait(&child) == SUBPROCESS_DONE;
 }
 
-/* A list of owned strings that ends with NULL. */
+/* A list of owned strings that ends with nullptr. */
 struct arguments {
     char **items;
     size_t count;
@@ -56,14 +56,14 @@ struct arguments {
 
 __attribute__((format(printf, 2, 3))) static void add_argument(struct arguments *a,
                                                                const char *format, ...) {
-    char *item = NULL;
+    char *item = nullptr;
     va_list values;
     va_start(values, format);
     int length = vasprintf(&item, format, values);
     va_end(values);
     a->items = (char **)exit_if_null(reallocarray((void *)a->items, a->count + 2, sizeof item));
-    a->items[a->count++] = exit_if_null(length >= 0 ? item : NULL);
-    a->items[a->count] = NULL;
+    a->items[a->count++] = exit_if_null(length >= 0 ? item : nullptr);
+    a->items[a->count] = nullptr;
 }
 
 static void add_libfuzzer_options(struct arguments *a, const struct fuzzer_options *options) {
@@ -117,7 +117,7 @@ static void add_target_options(struct arguments *a, const struct fuzzer_options 
         char conditions[2 * KNOWN_LINE_MAX];
         struct text t = text_begin(conditions, sizeof conditions);
         add_argument(a, "--accept=%s", accepted->pattern);
-        if (accepted->conditions != NULL) conditions_print(accepted->conditions, &t);
+        if (accepted->conditions != nullptr) conditions_print(accepted->conditions, &t);
         if (t.length > 0) add_argument(a, "--when=%s", conditions);
         if (accepted->is_harmless) add_argument(a, "--harmless");
     }
@@ -146,7 +146,7 @@ bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options) {
     /* The stack trace of a failure is not shown, because the replay locates a crash. */
     const char *own = getenv("UBSAN_OPTIONS");
     char *sanitizer;
-    if (asprintf(&sanitizer, "symbolize=0:%s", own != NULL ? own : "") < 0) exit_if_null(NULL);
+    if (asprintf(&sanitizer, "symbolize=0:%s", own != nullptr ? own : "") < 0) exit_if_null(nullptr);
     struct subprocess_program program = {
         .arguments = (const char *const *)a.items, .variable = "UBSAN_OPTIONS", .value = sanitizer};
     int output = -1;
@@ -161,10 +161,10 @@ bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options) {
 
 /* ---- parsing ---- */
 
-/* Returns the text after the marker, or NULL. A node may have printed an unfinished line before it. */
+/* Returns the text after the marker, or nullptr. A node may have printed an unfinished line before it. */
 static const char *after(const struct fuzzer *f, const char *marker) {
     const char *found = strstr(f->line, marker);
-    return found != NULL ? found + strlen(marker) : NULL;
+    return found != nullptr ? found + strlen(marker) : nullptr;
 }
 
 static void add_failure_line(struct fuzzer *f, const char *line) {
@@ -205,16 +205,16 @@ static void read_line(struct fuzzer *f) {
     const char *inputs = after(f, " corp: "), *totals = after(f, "raftsim-totals ");
     const char *accepted = after(f, "raftsim-accepted "), *harmless = after(f, "raftsim-harmless ");
     const char *saved = after(f, "raftsim-saved ");
-    const char *finding = saved != NULL ? saved : after(f, "Test unit written to ");
+    const char *finding = saved != nullptr ? saved : after(f, "Test unit written to ");
     const char *signature = after(f, "raftsim-signature "), *detail = after(f, "raftsim-detail ");
-    if (signature != NULL) snprintf(f->signature, sizeof f->signature, "%s", signature);
-    if (detail != NULL) add_failure_line(f, detail);
-    if (inputs != NULL && f->line[0] == '#') f->inputs = strtoull(inputs, NULL, 10);
-    if (totals != NULL) read_totals(f, totals);
-    if (accepted != NULL && f->on_accepted != NULL) read_accepted(f, accepted, true);
-    if (harmless != NULL && f->on_accepted != NULL) read_accepted(f, harmless, false);
-    if (finding != NULL) snprintf(f->finding, sizeof f->finding, "%s", finding);
-    f->has_continued = saved != NULL;
+    if (signature != nullptr) snprintf(f->signature, sizeof f->signature, "%s", signature);
+    if (detail != nullptr) add_failure_line(f, detail);
+    if (inputs != nullptr && f->line[0] == '#') f->inputs = strtoull(inputs, nullptr, 10);
+    if (totals != nullptr) read_totals(f, totals);
+    if (accepted != nullptr && f->on_accepted != nullptr) read_accepted(f, accepted, true);
+    if (harmless != nullptr && f->on_accepted != nullptr) read_accepted(f, harmless, false);
+    if (finding != nullptr) snprintf(f->finding, sizeof f->finding, "%s", finding);
+    f->has_continued = saved != nullptr;
     read_check(f);
 }
 
@@ -246,13 +246,13 @@ static void forget_finding(struct fuzzer *f) {
 }
 
 bool fuzzer_poll(struct fuzzer *f) {
-    if (f->output == NULL) return false;
+    if (f->output == nullptr) return false;
     if (f->has_continued) forget_finding(f);
     if (f->process.state == SUBPROCESS_RUNNING) subprocess_poll(&f->process);
     read_output(f);
     if (f->has_continued || f->process.state == SUBPROCESS_RUNNING) return true;
     fclose(f->output);
-    f->output = NULL;
+    f->output = nullptr;
     return false;
 }
 

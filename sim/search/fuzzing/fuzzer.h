@@ -43,7 +43,7 @@ struct fuzzer_options {
      * index of the first such one to `on_accepted`. */
     const struct fuzzer_accepted {
         const char *pattern;
-        const struct conditions *conditions; /* May be NULL. */
+        const struct conditions *conditions; /* May be nullptr. */
         bool is_harmless;                    /* The run continues, too. */
     } *accepted;
     size_t accepted_count;
@@ -70,7 +70,7 @@ struct fuzzer {
     char line[3 * PATH_MAX]; /* The current or last line of its output. */
     /* Private. */
     size_t length;
-    FILE *output; /* A pipe from the process; NULL once all of it has been read. */
+    FILE *output; /* A pipe from the process; nullptr once all of it has been read. */
     void (*on_accepted)(void *context, size_t index, const char *signature, bool has_ended);
     void *context;
 };

@@ -25,32 +25,32 @@ static const char *parse_option(const char *name, const char *text, struct campa
     struct text problem = text_begin(unused, sizeof unused);
     uint64_t value = 0;
     text = parse_number(text, UINT32_MAX, &value);
-    if (text == NULL || !declared_options_accept(c->impl, name, value, &problem)) return NULL;
+    if (text == nullptr || !declared_options_accept(c->impl, name, value, &problem)) return nullptr;
     option_values_set(&c->option_overrides, name, value);
     return text;
 }
 
-/* Parses "NAME=VALUE", and returns the rest of the text, or NULL. */
+/* Parses "NAME=VALUE", and returns the rest of the text, or nullptr. */
 static const char *parse_override(const char *text, struct campaign *c) {
     char name[64];
     uint64_t value = 0;
     size_t length = strcspn(text, "=");
-    if (length >= sizeof name || text[length] != '=') return NULL;
+    if (length >= sizeof name || text[length] != '=') return nullptr;
     memcpy(name, text, length);
     name[length] = 0;
     const struct config_field *field = config_find(name_migrate_setting(name));
-    if (field == NULL) return parse_option(name, text + length + 1, c);
+    if (field == nullptr) return parse_option(name, text + length + 1, c);
     if (field >= config_fields + CONFIG_FIELD_COUNT || c->override_count == CONFIG_FIELD_COUNT)
-        return NULL;
+        return nullptr;
     text = parse_number(text + length + 1, field->max, &value);
     c->overrides[c->override_count++] = (struct campaign_override){field, (uint32_t)value};
-    return value >= field->min ? text : NULL;
+    return value >= field->min ? text : nullptr;
 }
 
 bool input_request_parse(const char *request, const struct node_impl *impl, struct campaign *out) {
     uint64_t min = 0, max = 0;
     const char *at = parse_number(request, CONFIG_NODES_MAX, &min);
-    if (at == NULL || strncmp(at, "..", 2) != 0) return false;
+    if (at == nullptr || strncmp(at, "..", 2) != 0) return false;
     at = parse_number(at + 2, CONFIG_NODES_MAX, &max);
     *out = (struct campaign){.request = {.profile = PROFILE_DEFAULT,
                                          .nodes_min = (uint32_t)min,
@@ -59,8 +59,8 @@ bool input_request_parse(const char *request, const struct node_impl *impl, stru
                                          .steps_min = PROFILE_STEPS_MIN},
                              .enabled = CHECK_ALL};
     campaign_set_node(out, impl);
-    while (at != NULL && *at == ' ') at = parse_override(at + 1, out);
-    return at != NULL && *at == 0 && min >= 1 && min <= max;
+    while (at != nullptr && *at == ' ') at = parse_override(at + 1, out);
+    return at != nullptr && *at == 0 && min >= 1 && min <= max;
 }
 
 /* ---- the plan ---- */
@@ -136,7 +136,7 @@ bool input_split(uint32_t version, const uint8_t *bytes, size_t size, struct inp
     *out = (struct input){version, INPUT_REQUEST_DEFAULT, bytes, size};
     if (version < SAVED_RUN_BYTES_VERSION) return true;
     const uint8_t *end = memchr(bytes, '\n', size < INPUT_REQUEST_SIZE ? size : INPUT_REQUEST_SIZE);
-    if (end == NULL) return false;
+    if (end == nullptr) return false;
     size_t length = (size_t)(end - bytes);
     memcpy(out->request, bytes, length);
     out->request[length] = 0;
@@ -152,7 +152,7 @@ const char *input_draw(const struct input *input, const struct node_impl *impl,
         size_t head = input_migrate_config(input->bytes, input->size, impl->log_max, config);
         choices_bytes(choices, input->bytes + head, input->size - head);
         choices->record = record;
-        return NULL;
+        return nullptr;
     }
     struct campaign campaign;
     struct plan plan;

@@ -41,7 +41,7 @@ struct input {
 
 /* Splits what follows the first line. Returns false if the line of the request is missing. */
 bool input_split(uint32_t version, const uint8_t *bytes, size_t size, struct input *out);
-/* Sets up the run of an input; `record` may be NULL. Returns NULL, or why there is no such run. */
+/* Sets up the run of an input; `record` may be nullptr. Returns nullptr, or why there is no such run. */
 const char *input_draw(const struct input *input, const struct node_impl *impl,
                        struct choice_list *record, struct cluster_config *config,
                        struct choices *choices);

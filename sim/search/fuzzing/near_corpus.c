@@ -21,7 +21,7 @@ char *near_corpus_read(const char *path, FILE *errors) {
     struct scenario scenario;
     char *text, *input, name[PATH_MAX];
     size_t size;
-    if (!scenario_load_text(path, &scenario, &text, &size, errors)) return NULL;
+    if (!scenario_load_text(path, &scenario, &text, &size, errors)) return nullptr;
     scenario_free(&scenario);
     struct text t = text_begin(name, sizeof name);
     text_add_printable(&t, path);
@@ -29,12 +29,12 @@ char *near_corpus_read(const char *path, FILE *errors) {
     const int length = asprintf(&input, "%.*s" NEAR_START_MARK "%s%.*s", (int)split, text, name,
                                 (int)(size - split), text + split);
     free(text);
-    if (length < 0) exit_if_null(NULL);
+    if (length < 0) exit_if_null(nullptr);
     if (length <= NEAR_INPUT_MAX - NEAR_EDITS_SIZE) return input;
     static_assert(NEAR_INPUT_MAX == 1 << 20, "the error names the limit");
     fprintf(errors, "%s: the fuzzer takes only scenarios below 1 MB\n", name);
     free(input);
-    return NULL;
+    return nullptr;
 }
 
 const char *near_corpus_missing(const char *input, const struct campaign *campaign, bool is_named) {
@@ -51,8 +51,8 @@ bool near_corpus_add(const char *corpus, const char *input) {
     text_add(&t, "%s/actions/start-%016" PRIx64, corpus,
              (uint64_t)XXH3_64bits(input, strlen(input)));
     errno = ENAMETOOLONG;
-    FILE *file = !t.is_cut && store_make_directories(path) ? fopen(path, "wbxe") : NULL;
-    if (file == NULL) return errno == EEXIST || os_fail("%s", path);
+    FILE *file = !t.is_cut && store_make_directories(path) ? fopen(path, "wbxe") : nullptr;
+    if (file == nullptr) return errno == EEXIST || os_fail("%s", path);
     const bool is_written = fputs(input, file) >= 0;
     if (fclose(file) == 0 && is_written) return true;
     os_fail("%s", path);
@@ -63,12 +63,12 @@ bool near_corpus_add(const char *corpus, const char *input) {
 bool near_corpus_add_bundled(const char *corpus, const struct campaign *campaign) {
     char *directory = installed_directory("scenarios");
     struct file_list files;
-    if (directory == NULL) return true;
+    if (directory == nullptr) return true;
     if (!file_list_make(&files, &directory, 1)) return false;
     bool is_good = true;
     for (size_t i = 0; i < files.count && is_good; i++) {
         char *input = near_corpus_read(files.paths[i], stderr);
-        if (input != NULL && near_corpus_missing(input, campaign, false) == NULL)
+        if (input != nullptr && near_corpus_missing(input, campaign, false) == nullptr)
             is_good = near_corpus_add(corpus, input);
         free(input);
     }

@@ -6,7 +6,7 @@
 
 #include "search/campaign/campaign_parameters.h"
 
-/* Returns the input for a scenario file, which the caller frees. Returns NULL, after printing why to
+/* Returns the input for a scenario file, which the caller frees. Returns nullptr, after printing why to
  * `errors`, if the file is unreadable, malformed or too large. */
 char *near_corpus_read(const char *path, FILE *errors);
 /* As in struct near_start. REQUIRES: the input is from near_corpus_read(). */

@@ -257,7 +257,7 @@ __attribute__((format(printf, 2, 0))) static text_id new_name(struct near_run *r
     char name[24];
     size_t length;
     do length = (size_t)snprintf(name, sizeof name, format, ++r->name_count);
-    while (memmem(s->text, s->text_size, name, length + 1) != NULL);
+    while (memmem(s->text, s->text_size, name, length + 1) != nullptr);
     return scenario_add_text(s, name, length);
 }
 

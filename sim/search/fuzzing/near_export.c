@@ -26,7 +26,7 @@ static void run_in_child(void *context) {
     static struct simulator simulator;
     static struct text changes;
     changes = text_begin(s->out.changes, sizeof s->out.changes);
-    supervisor_simulator_new(&simulator, s->campaign->impl, s->campaign->enabled, NULL);
+    supervisor_simulator_new(&simulator, s->campaign->impl, s->campaign->enabled, nullptr);
     s->run.simulator = &simulator;
     s->run.changes = &changes;
     s->run.is_editing = false;
@@ -59,7 +59,7 @@ bool near_export(struct near_start *start, const struct near_edits *edits,
                  const struct campaign *campaign, const struct ignored *ignored,
                  struct near_export *out) {
     struct shared *s = shared_memory_new(sizeof *s);
-    if (s == NULL) return false;
+    if (s == nullptr) return false;
     s->campaign = campaign;
     s->run.start = start;
     s->run.edits = edits;

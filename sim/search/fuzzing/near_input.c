@@ -11,20 +11,20 @@ static const char mark[] = "\n# fuzz edit ";
 #define KIND_NAME(kind, name, ...) #name " ",
 static const char *const names[] = {NEAR_KINDS(KIND_NAME)};
 
-/* Returns the text after the number and its blank, or NULL. */
+/* Returns the text after the number and its blank, or nullptr. */
 static const char *read_number(const char *text, uint32_t *out) {
     uint64_t value = 0;
-    if (text != NULL) text = parse_number(text, UINT32_MAX, &value);
+    if (text != nullptr) text = parse_number(text, UINT32_MAX, &value);
     *out = (uint32_t)value;
-    return text != NULL && *text == ' ' ? text + 1 : text;
+    return text != nullptr && *text == ' ' ? text + 1 : text;
 }
 
 static bool read_edit(const char *text, struct near_edit *out) {
     text = read_number(read_number(text, &out->statement), &out->point);
-    for (out->kind = 0; text != NULL && out->kind < NEAR_KIND_COUNT; out->kind++) {
+    for (out->kind = 0; text != nullptr && out->kind < NEAR_KIND_COUNT; out->kind++) {
         const size_t length = strlen(names[out->kind]);
         if (strncmp(text, names[out->kind], length) == 0)
-            return read_number(text + length, &out->random) != NULL;
+            return read_number(text + length, &out->random) != nullptr;
     }
     return false;
 }
@@ -35,12 +35,12 @@ size_t near_input_split(const char *input, size_t size, struct near_edits *out) 
     if (size > 0) memcpy(tail, input + from, size - from);
     const char *first = strstr(tail, mark);
     out->count = 0;
-    for (const char *line = first; line != NULL; line = strstr(line + 1, mark)) {
+    for (const char *line = first; line != nullptr; line = strstr(line + 1, mark)) {
         struct near_edit edit;
         if (out->count < NEAR_EDITS_MAX && read_edit(line + strlen(mark), &edit))
             near_edits_add(out, edit);
     }
-    return first != NULL ? from + (size_t)(first - tail) : size;
+    return first != nullptr ? from + (size_t)(first - tail) : size;
 }
 
 void near_edits_print(const struct near_edits *edits, struct text *out) {

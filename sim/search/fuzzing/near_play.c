@@ -20,7 +20,7 @@ static void add_seeds(struct near_run *r) {
         if (r->edits->items[i].kind == NEAR_RESEED) seed = 1 + r->edits->items[i].random % SEEDS;
     scenario_add(s, &(struct statement){.form = FORM_SEED, .seed = seed});
     if (seed == r->start->seed) return;
-    if (r->changes != NULL)
+    if (r->changes != nullptr)
         text_add(r->changes, "with the random numbers of seed %" PRIu64 "\n", seed);
     char line[48];
     snprintf(line, sizeof line, "set node-seed %" PRIu64, seed);
@@ -100,7 +100,7 @@ static void apply_edits(struct near_run *r, uint32_t point, uint64_t due) {
 }
 
 static void at_point(struct near_run *r) {
-    if (r->observe != NULL) r->observe(r->cluster);
+    if (r->observe != nullptr) r->observe(r->cluster);
     apply_edits(r, r->point++, ++r->point_count);
 }
 
@@ -118,10 +118,10 @@ static void settle(struct near_run *r, node_set targets, const struct statement 
 static void play_condition(struct near_run *r, const struct statement *s) {
     const struct cluster *c = r->cluster;
     struct statement ticked = {.node = s->ticked};
-    if (player_resolve(&r->player, &ticked) != NULL) return;
+    if (player_resolve(&r->player, &ticked) != nullptr) return;
     const node_id id = ticked.node;
     if (s->clause_us != 0) near_wait(r, after_us(r, s->clause_us), s);
-    if (s->hold_us != 0) near_wait(r, after_us(r, s->hold_us), NULL);
+    if (s->hold_us != 0) near_wait(r, after_us(r, s->hold_us), nullptr);
     for (int i = 0; c->is_manual && i < PLAYER_TICKS_MAX; i++) {
         settle(r, cluster_ids(c), s);
         if (id == 0 || condition_holds(&r->player, s)) return;
@@ -166,15 +166,15 @@ static void play_packets(struct near_run *r, const struct statement *s, enum for
 static void play_action(struct near_run *r, const struct statement *written) {
     struct statement resolved = *written;
     const struct statement *s = &resolved;
-    if (player_resolve(&r->player, &resolved) != NULL && !statement_has(s, TRAIT_LET)) return;
+    if (player_resolve(&r->player, &resolved) != nullptr && !statement_has(s, TRAIT_LET)) return;
     switch (s->form) {
     case FORM_NONE:
     case FORM_FINALLY_WORKLOAD:
     case FORM_SETUP:
     case FORM_SETUP_END: return;
-    case FORM_RUN: near_wait(r, after_us(r, s->time_us), NULL); return;
-    case FORM_SETTLE: settle(r, cluster_ids(r->cluster), NULL); return;
-    case FORM_SETTLE_SOME: settle(r, s->set, NULL); return;
+    case FORM_RUN: near_wait(r, after_us(r, s->time_us), nullptr); return;
+    case FORM_SETTLE: settle(r, cluster_ids(r->cluster), nullptr); return;
+    case FORM_SETTLE_SOME: settle(r, s->set, nullptr); return;
     case FORM_ELECT: play_election(r, s); return;
     case FORM_DELIVER:
     case FORM_DROP:
@@ -195,7 +195,7 @@ static struct statement await_statement(struct near_run *r) {
     r->point = 0;
     r->is_omitted = false;
     if (s.clause != CLAUSE_AT && s.clause != CLAUSE_AFTER) return s;
-    near_wait(r, s.clause == CLAUSE_AT ? s.clause_us : after_us(r, s.clause_us), NULL);
+    near_wait(r, s.clause == CLAUSE_AT ? s.clause_us : after_us(r, s.clause_us), nullptr);
     s.clause = CLAUSE_PLAIN;
     s.clause_us = 0;
     return s;
@@ -207,7 +207,7 @@ static void play_statement(struct near_run *r) {
     at_point(r);
     if (grammar_table[s.form].kind == KIND_CONDITION) play_condition(r, &s);
     else if (!r->is_omitted) play_action(r, &s);
-    if (r->points != NULL) r->points[r->statement] = r->point;
+    if (r->points != nullptr) r->points[r->statement] = r->point;
 }
 
 void near_play(struct near_run *r) {
@@ -232,7 +232,7 @@ void near_play(struct near_run *r) {
         play_statement(r);
     struct statement liveness = await_statement(r);
     apply_edits(r, UINT32_MAX, UINT64_MAX);
-    if (player_resolve(&r->player, &liveness) != NULL)
+    if (player_resolve(&r->player, &liveness) != nullptr)
         liveness = (struct statement){.form = FORM_LIVENESS};
     near_do(r, liveness);
     if (result->broken == 0) return;

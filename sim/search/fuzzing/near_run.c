@@ -17,7 +17,7 @@ bool near_has_ended(const struct near_run *r) {
 }
 
 void near_note(struct near_run *r, const char *verb, const struct statement *s) {
-    if (r->changes == NULL) return;
+    if (r->changes == nullptr) return;
     if (r->statement == r->start->body_count) text_add(r->changes, "at the end");
     else text_add(r->changes, "at line %u", r->start->body[r->statement].line);
     if (!r->cluster->is_manual) {
@@ -40,7 +40,7 @@ bool near_do(struct near_run *r, struct statement s) {
     const uint32_t skipped = r->result->play.skipped;
     if (near_has_ended(r)) return false;
     scenario_add(scenario, &s);
-    if (scenario->has_failed) exit_if_null(NULL);
+    if (scenario->has_failed) exit_if_null(nullptr);
     if (++r->result->written != r->written_max) {
         /* To the player, the last statement would be the end of the run. */
         const size_t count = scenario->statement_count;
@@ -62,7 +62,7 @@ bool near_do(struct near_run *r, struct statement s) {
 struct statement near_packet_statement(const struct near_run *r, enum form form, uint32_t slot) {
     const struct packet *p = &r->cluster->network.packets[slot];
     struct packet_name name = {.nth = network_age(&r->cluster->network, slot)};
-    if (r->changes != NULL) name = packet_name_of(r->cluster, p);
+    if (r->changes != nullptr) name = packet_name_of(r->cluster, p);
     return (struct statement){.form = form,
                               .source = p->source,
                               .node = p->target,
@@ -168,7 +168,7 @@ static void pass_time(struct near_run *r, uint64_t written_us) {
 void near_wait(struct near_run *r, uint64_t written_us, const struct statement *until) {
     const struct cluster *c = r->cluster;
     while (!c->is_manual && !near_has_ended(r)) {
-        if (until != NULL && condition_holds(&r->player, until)) return;
+        if (until != nullptr && condition_holds(&r->player, until)) return;
         r->at_point(r);
         if (c->queue.count == 0) break;
         const uint64_t due_us = queue_at(&c->queue, 0).due_us;

@@ -72,7 +72,7 @@ void near_settle(struct near_run *r, struct settling group);
 
 /* Returns the earliest time of the scenario that is not before this time of the cluster. */
 uint64_t near_written_us(const struct near_run *r, uint64_t us);
-/* Runs the cluster until that time of the scenario, or until the condition holds, which may be NULL. */
+/* Runs the cluster until that time of the scenario, or until the condition holds, which may be nullptr. */
 void near_wait(struct near_run *r, uint64_t written_us, const struct statement *until);
 
 #endif

@@ -22,11 +22,11 @@ struct near_origin *near_search_open(struct near_search *s, const char *input, s
     size = near_input_split(input, size, edits);
     for (struct near_origin *o = s->origins; o < s->origins + s->count; o++)
         if (o->size == size && memcmp(o->text, input, size) == 0) return o;
-    if (size == 0 || !near_start_open(&start, input, size, s->campaign, s->is_named)) return NULL;
+    if (size == 0 || !near_start_open(&start, input, size, s->campaign, s->is_named)) return nullptr;
     /* libFuzzer invents an input if its corpus is empty. */
-    if (start.missing != NULL || (s->is_named && start.path == 0)) {
+    if (start.missing != nullptr || (s->is_named && start.path == 0)) {
         near_start_close(&start);
-        return NULL;
+        return nullptr;
     }
     if (s->count == NEAR_ORIGINS_MAX) forget_last(s);
     s->origins[s->count] = (struct near_origin){
@@ -121,7 +121,7 @@ size_t near_search_mutate(struct near_search *s, char *input, size_t size, size_
     const struct near_origin *origin = near_search_open(s, input, size, &edits);
     if (s->count == 0) return size;
     const struct near_origin *other = draw_origin(s, &random);
-    if (origin != NULL && origin->cost <= SHARE_FACTOR * other->cost &&
+    if (origin != nullptr && origin->cost <= SHARE_FACTOR * other->cost &&
         random_below(&random, 2) == 0) {
         change_edits(origin, &edits, &random);
     } else {

@@ -27,7 +27,7 @@ struct near_search {
     struct near_origin origins[NEAR_ORIGINS_MAX];
 };
 
-/* Returns the input's start, which is borrowed until the next call, or NULL if it does not fit. */
+/* Returns the input's start, which is borrowed until the next call, or nullptr if it does not fit. */
 struct near_origin *near_search_open(struct near_search *s, const char *input, size_t size,
                                      struct near_edits *edits);
 /* Replaces the input, and returns its new size. */

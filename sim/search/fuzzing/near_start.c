@@ -39,7 +39,7 @@ static void add_settings(struct scenario *s, const struct campaign *c) {
 
 static text_id add_path(struct scenario *s, const char *text, size_t size) {
     const char *path = memmem(text, size, NEAR_START_MARK, strlen(NEAR_START_MARK));
-    if (path == NULL) return 0;
+    if (path == nullptr) return 0;
     path += strlen(NEAR_START_MARK);
     struct text_lines l = text_lines_begin(path, (size_t)(text + size - path));
     text_lines_next(&l);
@@ -67,7 +67,7 @@ static bool may_break_lease(const struct scenario *s) {
         if ((fires && has_begun) || action_of(line)->fault == FAULT_CLOCK) return true;
         has_begun |= fires || line->form == FORM_RUN;
     }
-    return scenario_find(s, FORM_MANUAL) != NULL;
+    return scenario_find(s, FORM_MANUAL) != nullptr;
 }
 
 static bool has_unknown_option(const struct node_impl *impl, const struct option_values *options) {
@@ -82,16 +82,16 @@ static bool has_unknown_option(const struct node_impl *impl, const struct option
 
 static const char *find_missing(const struct scenario *s, const struct node_impl *impl) {
     const struct cluster_config config = setup_read(s, setup_seed(s)).settings.config;
-    if (config_problem(&config) != NULL) return "settings that conflict with --set";
+    if (config_problem(&config) != nullptr) return "settings that conflict with --set";
     if (has_unknown_option(impl, &config.options)) return "an option that the node lacks";
     if (config.lease_us > 0 && may_break_lease(s))
         return "leases with scripted timers or clocks, which edits would make unsafe";
-    if (scenario_find(s, FORM_WIPE) != NULL && !node_has(impl, HOST_WIPES))
+    if (scenario_find(s, FORM_WIPE) != nullptr && !node_has(impl, HOST_WIPES))
         return "a node that survives wiped disks";
     if (config.wipe_same_id != 0 || config.excess_corruption != 0)
         return "faults that Raft does not survive";
     /* Its author may have left out the votes and terms that a real history would have. */
-    if (scenario_find(s, FORM_START) != NULL)
+    if (scenario_find(s, FORM_START) != nullptr)
         return "a prepared disk (`start`), which edits would make unsafe";
     return requirement_missing(s, &(struct subject){.impl = impl, .observe = OBSERVE_ALL});
 }
@@ -107,9 +107,9 @@ static bool is_general(const struct scenario *s, const struct campaign *c) {
             line->form == FORM_LOAD || action->fault == FAULT_CLOCK || action->opt_in != 0)
             return false;
     }
-    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != nullptr; fault++)
         if (config_get(&setup.settings.config, config_find(fault->field)) != 0) return false;
-    if (scenario_find(s, FORM_NODE) != NULL && strcmp(setup.node, c->impl->name) != 0) return false;
+    if (scenario_find(s, FORM_NODE) != nullptr && strcmp(setup.node, c->impl->name) != 0) return false;
     return setup.is_manual && !scenario_expects_failure(s) && nodes >= c->request.nodes_min &&
            nodes <= c->request.nodes_max;
 }
@@ -175,7 +175,7 @@ bool near_start_open(struct near_start *start, const char *text, size_t size,
         scenario_remove(s, replaced[i]);
     if (!is_named) scenario_remove(s, FORM_CHECK);
     scenario_add(s, &(struct statement){.form = FORM_NODE, .value = add_text(s, c->impl->name)});
-    if (s->has_failed) exit_if_null(NULL);
+    if (s->has_failed) exit_if_null(nullptr);
     divide(start);
     survey_requests(start);
     return true;
@@ -184,5 +184,5 @@ bool near_start_open(struct near_start *start, const char *text, size_t size,
 void near_start_close(struct near_start *start) {
     scenario_free(&start->scenario);
     free(start->body);
-    start->body = NULL;
+    start->body = nullptr;
 }

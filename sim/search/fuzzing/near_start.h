@@ -17,7 +17,7 @@ struct near_start {
     bool has_commands, has_changes;
     uint32_t key_max, value_max; /* Of its requests to a key-value store. */
     /* Why no run near it would be a fair test of the node, as a literal that completes "needs ...".
-     * NULL: it fits. */
+     * nullptr: it fits. */
     const char *missing;
 };
 

@@ -9,7 +9,7 @@
 /* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): LLVM chose the names. */
 
 /* Instrumented functions record the depth of the stack here. A sanitizer's runtime defines it, too. */
-__attribute__((used, weak)) _Thread_local uintptr_t __sancov_lowest_stack;
+__attribute__((used, weak)) thread_local uintptr_t __sancov_lowest_stack;
 
 /* The caller removes the arguments in every calling convention of Linux, so a hook can omit them. */
 #define HOOK(name)                                                                                 \

@@ -14,7 +14,7 @@ const struct plan *search_next(struct search *s, const struct profile_request *r
     s->random ^= seed;
     const bool reuses = s->features.run_count >= SEARCH_FRESH_FIRST && s->kept_count > 0 &&
                         s->reused_steps < s->fresh_steps;
-    s->parent = reuses ? &s->kept[random_below(&s->random, s->kept_count)] : NULL;
+    s->parent = reuses ? &s->kept[random_below(&s->random, s->kept_count)] : nullptr;
     if (reuses) {
         s->next = s->parent->plan;
         plan_reseed(&s->next, &s->random);
@@ -39,14 +39,14 @@ bool search_end_run(struct search *s, const struct plan *plan, uint64_t steps) {
     enum { START_STEPS = 200 }; /* The fixed cost of a run. */
     const double runs_averaged = 4;
     const struct novelty novelty = features_end_run(&s->features);
-    const double score = plan != NULL ? novelty.rarity / (double)(START_STEPS + steps) : 0;
-    if (s->parent != NULL) {
+    const double score = plan != nullptr ? novelty.rarity / (double)(START_STEPS + steps) : 0;
+    if (s->parent != nullptr) {
         s->reused_steps += steps;
         s->parent->score += (score - s->parent->score) / runs_averaged;
     } else {
         s->fresh_steps += steps;
-        if (plan != NULL) keep_if_better(s, plan, score);
+        if (plan != nullptr) keep_if_better(s, plan, score);
     }
-    s->parent = NULL;
+    s->parent = nullptr;
     return novelty.has_new;
 }

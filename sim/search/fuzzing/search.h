@@ -26,7 +26,7 @@ struct search {
     } kept[SEARCH_PLANS_MAX];
     uint32_t kept_count;
 
-    /* The last plan of search_next(), and the one whose settings it reuses; NULL: it is fresh. */
+    /* The last plan of search_next(), and the one whose settings it reuses; nullptr: it is fresh. */
     struct plan next;
     struct kept_plan *parent;
 };
@@ -37,7 +37,7 @@ void search_free(struct search *s);
 /* `seed` is a new random number. */
 const struct plan *search_next(struct search *s, const struct profile_request *request,
                                uint64_t seed);
-/* Ends a run, whose plan may also come from a corpus, and counts its features. `plan` is NULL if it is
+/* Ends a run, whose plan may also come from a corpus, and counts its features. `plan` is nullptr if it is
  * not worth reusing. Returns true if the run has reached a new feature. */
 bool search_end_run(struct search *s, const struct plan *plan, uint64_t steps);
 

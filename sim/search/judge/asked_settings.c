@@ -9,7 +9,7 @@
 bool asked_settings_check(const struct campaign *c) {
     struct cluster_config drawn;
     struct choices choices;
-    if (c->override_count > 0) campaign_draw(c, c->first, NULL, &drawn, &choices);
+    if (c->override_count > 0) campaign_draw(c, c->first, nullptr, &drawn, &choices);
     for (const struct campaign_override *set = c->overrides; set < c->overrides + c->override_count;
          set++) {
         char reason[200];
@@ -19,9 +19,9 @@ bool asked_settings_check(const struct campaign *c) {
                                setting_show(set->field, set->value), c->impl->name, reason);
     }
     const struct campaign_override *nodes = campaign_override_of(c, config_find("nodes"));
-    if ((nodes != NULL ? nodes->value : c->request.nodes_max) > 1 ||
+    if ((nodes != nullptr ? nodes->value : c->request.nodes_max) > 1 ||
         !node_requires(c->impl, HOST_TWO_VOTERS))
         return true;
     return output_fail("%s1: '%s' requires at least two voters",
-                       nodes != NULL ? "--set nodes=" : "--nodes ", c->impl->name);
+                       nodes != nullptr ? "--set nodes=" : "--nodes ", c->impl->name);
 }

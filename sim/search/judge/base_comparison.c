@@ -27,7 +27,7 @@ struct comparer {
      * the findings about safety. */
     uint64_t safety_work, other_work;
     struct finding *
-        *examples; /* By row: each waits for the verdict on its signature, or is NULL. */
+        *examples; /* By row: each waits for the verdict on its signature, or is nullptr. */
     size_t example_count;
     bool has_failed; /* An error has ended the examination. */
 };
@@ -60,18 +60,18 @@ static void count_examination(struct comparer *c, const struct compared *row,
                               const struct finding *f) {
     const uint32_t step_us = node_facts(c->paired->campaign->impl)->event_cost_us;
     count_work(c, row, 4 * f->outcome.result.steps * step_us);
-    if (f->shrunk.state != NULL) count_work(c, row, f->shrunk.state->work);
+    if (f->shrunk.state != nullptr) count_work(c, row, f->shrunk.state->work);
 }
 
 /* ---- examples ---- */
 
-/* Shrinks the seed's finding, with the node's options unchanged. Returns NULL if the run passes, or is interrupted. */
+/* Shrinks the seed's finding, with the node's options unchanged. Returns nullptr if the run passes, or is interrupted. */
 static struct finding *new_example(struct run_findings *s, const struct occurrence *o) {
     const struct shrink_effort effort = {.budget = SHRINK_BUDGET, .keeps_options = true};
     struct finding *f = exit_if_null(malloc(sizeof *f));
     if (run_findings_examine(s, o->seed, &o->ignored, effort, f)) return f;
     free(f);
-    return NULL;
+    return nullptr;
 }
 
 static void show_example(struct run_findings *s, struct finding *f) {
@@ -81,7 +81,7 @@ static void show_example(struct run_findings *s, struct finding *f) {
 }
 
 static void free_example(struct finding *f) {
-    if (f != NULL) finding_free(f);
+    if (f != nullptr) finding_free(f);
     free(f);
 }
 
@@ -101,7 +101,7 @@ static enum base_answer ask_base(struct comparer *c, struct compared *row,
     static struct scenario_errors errors;
     const char *text = e->shrunk.text;
     struct scenario scenario;
-    if (text != NULL && scenario_parse(text, strlen(text), &scenario, &errors)) {
+    if (text != nullptr && scenario_parse(text, strlen(text), &scenario, &errors)) {
         const struct base_replay replay = {
             .base = c->paired->base_campaign, .scenario = &scenario, .outcome = &e->outcome};
         if (!base_replay_run(&replay, &result)) fail_comparison(c, "replay a scenario on the base");
@@ -112,26 +112,26 @@ static enum base_answer ask_base(struct comparer *c, struct compared *row,
     return result.answer;
 }
 
-static char *copy(const char *text) { return text != NULL ? exit_if_null(strdup(text)) : NULL; }
+static char *copy(const char *text) { return text != nullptr ? exit_if_null(strdup(text)) : nullptr; }
 
 static struct finding *example_of(const struct comparer *c, size_t row) {
-    return row < c->example_count ? c->examples[row] : NULL;
+    return row < c->example_count ? c->examples[row] : nullptr;
 }
 
-/* Discards the row's previous example, and takes this one, which may be NULL. */
+/* Discards the row's previous example, and takes this one, which may be nullptr. */
 static void set_example(struct comparer *c, size_t index, struct finding *e,
                         enum base_answer answer) {
     const struct differential *d = &c->paired->differential;
     struct compared *row = &d->rows[index];
     c->examples = (struct finding **)exit_if_null(
         realloc((void *)c->examples, d->count * sizeof(struct finding *)));
-    while (c->example_count < d->count) c->examples[c->example_count++] = NULL;
+    while (c->example_count < d->count) c->examples[c->example_count++] = nullptr;
     free_example(c->examples[index]);
     c->examples[index] = e;
     free(row->again);
-    row->again = NULL;
+    row->again = nullptr;
     row->answer = answer;
-    if (e == NULL) return;
+    if (e == nullptr) return;
     row->seed = e->outcome.seed;
     row->again = copy(e->again);
 }
@@ -144,7 +144,7 @@ static void compare_example(struct comparer *c, struct occurrence *o, struct fin
     struct compared *row = &c->paired->differential.rows[o->row];
     const bool counts = o->is_unmatched && !row->is_shown;
     const enum base_answer answer = counts ? ask_base(c, row, e) : ANSWER_NONE;
-    if (counts && !c->has_failed && (example_of(c, o->row) == NULL || answer > row->answer))
+    if (counts && !c->has_failed && (example_of(c, o->row) == nullptr || answer > row->answer))
         set_example(c, o->row, e, answer);
     else free_example(e);
 }
@@ -154,20 +154,20 @@ static void examine(struct comparer *c, struct occurrence *o) {
     progress_line_clear(&s->line);
     const struct compared *row = &c->paired->differential.rows[o->row];
     struct finding *e = new_example(s, o);
-    if (e != NULL) count_examination(c, row, e);
+    if (e != nullptr) count_examination(c, row, e);
     if (interrupt_signal || s->verdict->code == EXIT_INTERNAL) {
         c->has_failed = true;
-        if (e != NULL) run_findings_save(s, e); /* It may be a new finding. */
-    } else if (e == NULL) {
+        if (e != nullptr) run_findings_save(s, e); /* It may be a new finding. */
+    } else if (e == nullptr) {
         verdict_add(s->verdict, EXIT_NONDETERMINISTIC, "unrepeated",
                     "seed %" PRIu64 " failed, and passed when it was run again; run the "
                     "campaign without --base to find the cause",
                     o->seed);
-        paired_campaign_correct(c->paired, o, NULL);
+        paired_campaign_correct(c->paired, o, nullptr);
     } else if (e->outcome.kind == OUTCOME_NONDETERMINISTIC) {
         c->nondeterministic++;
         show_example(s, e);
-        paired_campaign_correct(c->paired, o, NULL);
+        paired_campaign_correct(c->paired, o, nullptr);
     } else {
         compare_example(c, o, e);
         return;
@@ -199,7 +199,7 @@ static void report_first_violation(struct comparer *c, size_t row) {
     if (first->row == row) return;
     struct campaign campaign = *c->paired->campaign;
     campaign.ignored = first->ignored;
-    const struct job job = job_of_seed(&campaign, first->seed, NULL);
+    const struct job job = job_of_seed(&campaign, first->seed, nullptr);
     if (!job_run(&job, &result) || !result.has_failed) return;
     char command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
@@ -230,9 +230,9 @@ static void save_and_free_examples(struct comparer *c) {
     const struct differential *d = &c->paired->differential;
     for (size_t i = 0; i < c->example_count; i++) {
         const struct decision decision = differential_decide(d, &d->rows[i]);
-        if (decision.status == DIFF_OLD && !decision.warns) set_example(c, i, NULL, ANSWER_NONE);
+        if (decision.status == DIFF_OLD && !decision.warns) set_example(c, i, nullptr, ANSWER_NONE);
         struct finding *e = c->examples[i];
-        if (e == NULL) continue;
+        if (e == nullptr) continue;
         run_findings_save(c->findings, e);
         d->rows[i].scenario = copy(e->scenario);
         free_example(e);
@@ -251,7 +251,7 @@ static bool wants_scenario(const struct comparer *c, const struct compared *row)
     return !row->is_shown && decision_need(&e) == NEEDS_SCENARIO && can_afford(c, &e);
 }
 
-/* Returns a seed of those by which the row is judged, or NULL if all are examined. */
+/* Returns a seed of those by which the row is judged, or nullptr if all are examined. */
 static struct occurrence *next_seed(const struct comparer *c, size_t index) {
     const struct differential *d = &c->paired->differential;
     const struct compared *row = &d->rows[index];
@@ -261,7 +261,7 @@ static struct occurrence *next_seed(const struct comparer *c, size_t index) {
         if (o->row != index || !o->is_unmatched || o->is_examined) continue;
         if (o->has_default_options || !needs_defaults) return o;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Of the signatures with a small gain, each gets a scenario before any gets another. The signature with the most
@@ -277,10 +277,10 @@ static bool precedes(const struct differential *d, const struct compared *a,
 
 static struct occurrence *next_to_examine(const struct comparer *c) {
     const struct differential *d = &c->paired->differential;
-    struct occurrence *best = NULL;
+    struct occurrence *best = nullptr;
     for (size_t i = 0; i < d->count; i++) {
-        struct occurrence *o = wants_scenario(c, &d->rows[i]) ? next_seed(c, i) : NULL;
-        if (o != NULL && (best == NULL || precedes(d, &d->rows[i], &d->rows[best->row]))) best = o;
+        struct occurrence *o = wants_scenario(c, &d->rows[i]) ? next_seed(c, i) : nullptr;
+        if (o != nullptr && (best == nullptr || precedes(d, &d->rows[i], &d->rows[best->row]))) best = o;
     }
     return best;
 }
@@ -304,7 +304,7 @@ static void examine_all(struct comparer *c) {
     while (!has_ended(c)) {
         if (conclude_next(c)) continue;
         struct occurrence *o = next_to_examine(c);
-        if (o == NULL) return;
+        if (o == nullptr) return;
         examine(c, o);
     }
 }
@@ -332,7 +332,7 @@ static void compare_benchmarks(struct comparer *c) {
     free((void *)old);
     for (size_t i = 0; i < pairs->count; i++) {
         struct benchmark_pair *p = &pairs->items[i];
-        if (p->is_worse || p->crash != NULL)
+        if (p->is_worse || p->crash != nullptr)
             p->again = benchmark_save(s->options, &(struct benchmark_choice){p->index, p->seed}, 1,
                                       p->is_checked);
     }
@@ -361,7 +361,7 @@ static void on_pair_progress(void *context, const struct campaign *campaign,
     uint64_t done = c->paired->seeds;
     (void)seconds;
     if (c->findings->options->is_quiet || !progress_line_is_due(line)) return;
-    if (campaign->picks == NULL) progress_line_show(line, "%" PRIu64 " seeds", done + tally->runs);
+    if (campaign->picks == nullptr) progress_line_show(line, "%" PRIu64 " seeds", done + tally->runs);
     else
         progress_line_show(line, "the base has run %" PRIu64 " of %" PRIu64 " seeds", tally->runs,
                            campaign_seeds(campaign));
@@ -415,6 +415,6 @@ void base_comparison_run(struct run_findings *s, const struct node_impl *base_no
     out->result.is_interrupted = interrupt_is_external();
     out->result.findings = s->count;
     differential_conclude(&out->differential, c.nondeterministic, &out->result);
-    out->base_campaign = NULL;
-    out->watcher = NULL;
+    out->base_campaign = nullptr;
+    out->watcher = nullptr;
 }

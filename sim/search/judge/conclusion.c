@@ -31,7 +31,7 @@ static void add_notes(const struct common_options *o, const struct summary *s, s
     const bool names_all = o->is_verbose || o->format == OUTPUT_JSON;
     const struct campaign *c = s->campaign;
     notes_add_options(v, c, c->known, names_all);
-    if (s->differential != NULL) note_compared_harm(v, s);
+    if (s->differential != nullptr) note_compared_harm(v, s);
     else notes_add_ignored_harm(v, s->result->tally.ignored_harm);
     notes_add_campaign(v, c, s->result, names_all);
     if (summary_is_out_of_seeds(s))
@@ -48,7 +48,7 @@ static struct verdict_counts count_runs(const struct summary *s) {
                                .skipped = r->undecided,
                                .steps = r->tally.steps,
                                .seconds = s->seconds};
-    if (s->differential != NULL) {
+    if (s->differential != nullptr) {
         n.undecided = s->differential->runs.undecided;
         n.unexamined = s->differential->runs.unexamined;
     }
@@ -66,7 +66,7 @@ void conclusion_draw(const struct common_options *o, const struct summary *s, st
     verdict_check_capabilities(v, capability_declared(c->impl), t);
     verdict_check_decoder(v, &t->cases, t->runs - t->failures);
     known_policy_check_undecided(o, c, r, v);
-    if (s->differential == NULL) verdict_check_known(v, c, r, v->counts.passed);
+    if (s->differential == nullptr) verdict_check_known(v, c, r, v->counts.passed);
     else if (!r->is_interrupted)
         differential_add_notices(s->differential, r, r->findings > 0 && !c->keep_going, v);
     add_notes(o, s, v);
@@ -76,7 +76,7 @@ void conclusion_draw(const struct common_options *o, const struct summary *s, st
     memcpy(evidence.of, t->passed_cases, sizeof evidence.of);
     v->claims = claims_make(&(struct claimed_runs){
         .campaign = c,
-        .violated = s->differential != NULL ? differential_violated_checks(s->differential)
+        .violated = s->differential != nullptr ? differential_violated_checks(s->differential)
                                             : known_violated_checks(c->known),
         .counts = &evidence,
         .has_passed = v->code == EXIT_PASSED && passed > 0,

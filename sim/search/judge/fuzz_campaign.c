@@ -73,7 +73,7 @@ static bool prepare_corpus(struct fuzzing *f, const char *directory) {
     struct text corpus = text_begin(f->corpus, sizeof f->corpus);
     struct store_error error;
     uint32_t count;
-    if (directory != NULL) text_add(&corpus, "%s", directory);
+    if (directory != nullptr) text_add(&corpus, "%s", directory);
     else name_corpus(f->options, &corpus);
     if (is_near(f)) text_add(&corpus, "/near-%08x", (uint32_t)f->starts->hash);
     if (corpus.is_cut) return output_fail("the path of the corpus is too long");
@@ -102,7 +102,7 @@ static bool add_starts(const struct fuzzing *f) {
     if (!is_near(f)) return near_corpus_add_bundled(f->corpus, &f->options->campaign);
     for (size_t i = 0; i < f->starts->files.count; i++) {
         const struct fuzz_start *s = &f->starts->items[i];
-        if (s->missing == NULL && !near_corpus_add(f->corpus, s->input)) return false;
+        if (s->missing == nullptr && !near_corpus_add(f->corpus, s->input)) return false;
     }
     return true;
 }
@@ -140,9 +140,9 @@ static uint64_t count_inputs(const struct fuzzing *f) {
     return inputs[FUZZER_PLANS] + inputs[FUZZER_ACTIONS];
 }
 
-/* Counts a failed run, as known if `entry` is not NULL. Returns true if it must be reported. */
+/* Counts a failed run, as known if `entry` is not nullptr. Returns true if it must be reported. */
 static bool count_failure(struct fuzzing *f, const char *signature, struct known_entry *entry) {
-    if (entry != NULL) {
+    if (entry != nullptr) {
         entry->count++;
         f->known_runs++;
         return false;
@@ -153,9 +153,9 @@ static bool count_failure(struct fuzzing *f, const char *signature, struct known
 /* The entries of the file come first in the list of start_fuzzer(). */
 static void on_accepted(void *context, size_t index, const char *signature, bool has_ended) {
     struct fuzzing *f = context;
-    struct known_entry *entry = index < f->known.count ? &f->known.entries[index] : NULL;
+    struct known_entry *entry = index < f->known.count ? &f->known.entries[index] : nullptr;
     if (has_ended) count_failure(f, signature, entry);
-    else if (entry != NULL) entry->count++;
+    else if (entry != nullptr) entry->count++;
 }
 
 /* ---- fuzzing ---- */
@@ -175,7 +175,7 @@ static void start_fuzzer(struct fuzzing *f, uint32_t index) {
             (struct fuzzer_accepted){f->known.entries[i].pattern, &f->known.entries[i].conditions,
                                      f->known.entries[i].is_harmless};
     for (size_t i = 0; i < f->groups.count && i < SIGNATURES_MAX; i++)
-        accepted[count++] = (struct fuzzer_accepted){f->groups.rows[i].signature, NULL, false};
+        accepted[count++] = (struct fuzzer_accepted){f->groups.rows[i].signature, nullptr, false};
     struct fuzzer_options options = {.target = target_of(f, index),
                                      .campaign = &f->options->campaign,
                                      .corpus = f->corpus,
@@ -209,7 +209,7 @@ static void handle_finding(struct fuzzing *f, struct fuzz_finding *found, const 
     outcome_signature(&found->outcome, signature);
     struct known_entry *entry = known_find(&f->known, &found->outcome);
     bool is_new = count_failure(f, signature, entry) && f->groups.count <= SIGNATURES_MAX;
-    if (entry == NULL && !f->options->campaign.keep_going) stop_fuzzers(f);
+    if (entry == nullptr && !f->options->campaign.keep_going) stop_fuzzers(f);
     if (is_new) progress_line_clear(&f->line);
     if (is_new && !fuzz_finding_report(found, f->options, f->printer->finding)) {
         verdict_add(f->verdict, EXIT_INTERNAL, "output", "cannot save the finding of %s", path);
@@ -217,14 +217,14 @@ static void handle_finding(struct fuzzing *f, struct fuzz_finding *found, const 
     } else if (f->is_stopping || !corpus_remove_copies(f->corpus, path)) {
         unlink(path);
     }
-    if (entry == NULL) verdict_add_outcome(f->verdict, &found->outcome);
+    if (entry == nullptr) verdict_add_outcome(f->verdict, &found->outcome);
 }
 
 /* True if the replay has ended in a known finding, but the target's run in a signature that no entry has. */
 static bool hides_failure(const struct fuzzing *f, const struct fuzzer *fuzzer,
                           const struct outcome *replayed) {
     return fuzzer->signature[0] != 0 && !known_has_signature(&f->known, fuzzer->signature) &&
-           known_find(&f->known, replayed) != NULL;
+           known_find(&f->known, replayed) != nullptr;
 }
 
 static void handle_unreproduced(struct fuzzing *f, const char *path, const char *end) {
@@ -304,10 +304,10 @@ static bool poll_fuzzers(struct fuzzing *f) {
     bool is_running = false;
     for (uint32_t i = 0; i < f->started && !f->is_stopping; i++) {
         struct fuzzer *fuzzer = &f->fuzzers[i];
-        if (fuzzer->output == NULL) continue;
+        if (fuzzer->output == nullptr) continue;
         if (!poll_fuzzer(f, i)) handle_exit(f, i);
         else if (fuzzer->has_continued) handle_input(f, i);
-        is_running |= fuzzer->output != NULL;
+        is_running |= fuzzer->output != nullptr;
     }
     return is_running;
 }
@@ -315,7 +315,7 @@ static bool poll_fuzzers(struct fuzzing *f) {
 /* A fuzzer may have failed just before it was stopped. */
 static void read_last_output(struct fuzzing *f, uint32_t index) {
     struct fuzzer *fuzzer = &f->fuzzers[index];
-    for (bool has_more = fuzzer->output != NULL; has_more;) {
+    for (bool has_more = fuzzer->output != nullptr; has_more;) {
         has_more = poll_fuzzer(f, index);
         const bool is_wanted = f->failed == 0 || f->options->campaign.keep_going;
         if (is_wanted && fuzzer->finding[0] != 0 && !interrupt_signal && !f->has_error)
@@ -468,7 +468,7 @@ enum exit_code fuzz_campaign_run(const struct common_options *o, const char *cor
     if (of_known == EXIT_PASSED) fuzz(&f);
     const enum exit_code code = exit_code_worse(of_known, v.code);
     verdict_free(&v);
-    f.verdict = NULL;
+    f.verdict = nullptr;
     known_free(&f.known);
     finding_table_free(&f.groups);
     return code;

@@ -130,7 +130,7 @@ bool idle_test_run(const struct common_options *o, struct verdict *v) {
     if (has_begun_early(&r))
         verdict_note(v, "growth in an idle cluster was not measured, because the test could not "
                         "be set up");
-    else if (r.has_finding && known_find(o->campaign.known, &r.outcome) != NULL)
+    else if (r.has_finding && known_find(o->campaign.known, &r.outcome) != nullptr)
         verdict_note(v, "a known finding has ended the test of an idle cluster");
     else if (r.has_failed) report_failure(o, text, &r, v);
     return true;

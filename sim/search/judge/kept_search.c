@@ -41,20 +41,20 @@ static bool has_case_of_check(const struct case_counts *cases, enum check_id che
 static const char *find_missed_case(const struct scenario *s, const struct case_counts *cases) {
     FOR_EACH_MESSAGE (m)
         if (kept_test_covers(message_signature(m).text, kept_test_signature(s)))
-            return case_count_of(cases, m) > 0 ? NULL : case_table[message_table[m].judges].meaning;
-    return has_case_of_check(cases, check_of(s)) ? NULL : "its check applies";
+            return case_count_of(cases, m) > 0 ? nullptr : case_table[message_table[m].judges].meaning;
+    return has_case_of_check(cases, check_of(s)) ? nullptr : "its check applies";
 }
 
 bool kept_search_is_needed(const struct common_options *o, const struct job *job,
                            const struct batch_result *result) {
     const struct scenario *s = job->scenario;
     const char *signature = kept_test_signature(s);
-    if (result->failure != NULL || job->verdict != JOB_AS_WRITTEN) return false;
-    if (signature == NULL || strcmp(signature, "unknown") == 0) return false;
+    if (result->failure != nullptr || job->verdict != JOB_AS_WRITTEN) return false;
+    if (signature == nullptr || strcmp(signature, "unknown") == 0) return false;
     if (!scenario_is_regression_test(s)) return false;
     const bool is_examined =
         o->has_trace || o->no_fork || (o->has_seeds && job->first == job->last);
-    return !is_examined || find_missed_case(s, &result->judged.cases) != NULL;
+    return !is_examined || find_missed_case(s, &result->judged.cases) != nullptr;
 }
 
 /* The failure is at the line `expect no violation`. Returns its text, for the caller to write. */
@@ -75,7 +75,7 @@ static void weigh(struct kept_claim *claim, const struct campaign_result *r, boo
     claim->is_decided = true;
     claim->seeds = r->tally.runs - r->tally.failures - r->known - r->undecided;
     claim->missed_case = find_missed_case(s, &claim->result.judged.cases);
-    if (claim->failure != NULL || claim->missed_case == NULL) return;
+    if (claim->failure != nullptr || claim->missed_case == nullptr) return;
     if (is_complete && claim->seeds > 0 && has_case_of_check(&r->tally.cases, check_of(s))) return;
     struct text t = fail(claim, PLAY_UNDECIDED);
     text_add(&t, "its run has no case in which %s, and ", claim->missed_case);
@@ -89,7 +89,7 @@ static void weigh(struct kept_claim *claim, const struct campaign_result *r, boo
 
 static void override(struct campaign *c, const char *setting, uint32_t value) {
     const struct config_field *field = config_find(setting);
-    if (campaign_override_of(c, field) == NULL)
+    if (campaign_override_of(c, field) == nullptr)
         c->overrides[c->override_count++] = (struct campaign_override){field, value};
 }
 
@@ -126,7 +126,7 @@ static struct campaign campaign_of(const struct common_options *o, const struct 
     c.ignored = claim->result.judged.ignored;
     c.keep_going = c.stops_at_hang = true;
     if (config.observe != OBSERVE_ALL) override(&c, "observe", config.observe);
-    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != nullptr; fault++)
         if (campaign_omits_fault(&c, fault) && has_fault(s, &config, fault))
             override(&c, fault->field, 1);
     return c;
@@ -171,7 +171,7 @@ static void take_failure(void *context, const struct campaign *c, const struct o
         struct kept_claim *claim = s->claims[i];
         if (!is_kept_for(claim, signature)) continue;
         is_explained = true;
-        if (claim->failure != NULL) continue;
+        if (claim->failure != nullptr) continue;
         struct text t = fail(claim, PLAY_UNMET);
         text_add(&t,
                  "seed %" PRIu64 " of a campaign fails with %s; the run of this test misses that "
@@ -205,14 +205,14 @@ static bool search(struct search *s, const struct finding_printer *printer,
     static struct campaign_result result;
     const struct campaign *c = &s->options.campaign;
     const uint64_t failed = verdict->counts.failed;
-    for (size_t i = 0; c->known != NULL && i < c->known->count; i++)
+    for (size_t i = 0; c->known != nullptr && i < c->known->count; i++)
         c->known->entries[i].seed_count = 0; /* They are those of another campaign. */
     run_findings_begin(&s->findings, &s->options, printer, verdict);
     const struct campaign_watcher watcher = {
         .failed = take_failure, .progress = show_search_progress, .context = s};
     campaign_run(c, &watcher, &result);
     progress_line_clear(&s->findings.line);
-    if (c->known != NULL) run_findings_test_conditions(&s->findings);
+    if (c->known != nullptr) run_findings_test_conditions(&s->findings);
     run_findings_free(&s->findings);
     verdict->counts.failed =
         failed; /* A replay counts files. Each finding has its test, or a notice. */

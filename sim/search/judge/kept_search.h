@@ -18,7 +18,7 @@ struct kept_claim {
     struct batch_result result;
 
     uint64_t seeds;          /* Those of the campaign that have passed. */
-    const char *missed_case; /* What its rule judges, if its own runs had no such case; or NULL. */
+    const char *missed_case; /* What its rule judges, if its own runs had no such case; or nullptr. */
     struct job_result *failure; /* Owned. */
     bool is_decided;
 };

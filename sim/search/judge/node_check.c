@@ -35,11 +35,11 @@ static void conclude(struct node_check *c) {
     verdict_conclude(&c->verdict, c->options->warnings_are_errors);
 }
 
-/* Counts the failure if it is a known finding, and returns its entry; otherwise NULL. */
+/* Counts the failure if it is a known finding, and returns its entry; otherwise nullptr. */
 static const struct known_entry *accept_known(struct node_check *c, const struct job_result *r) {
     struct known_entry *entry =
-        r->has_finding ? known_find(c->options->campaign.known, &r->outcome) : NULL;
-    if (entry == NULL) return NULL;
+        r->has_finding ? known_find(c->options->campaign.known, &r->outcome) : nullptr;
+    if (entry == nullptr) return nullptr;
     entry->count++;
     c->verdict.counts.known++;
     return entry;
@@ -64,11 +64,11 @@ static bool add_test(void *context, struct node_test *test) {
     struct verdict *v = &c->verdict;
     const bool has_failed = test->verdict == NODE_TEST_FAILED;
     const struct known_entry *known =
-        has_failed && test->difference == NULL ? accept_known(c, &test->result) : NULL;
+        has_failed && test->difference == nullptr ? accept_known(c, &test->result) : nullptr;
     v->counts.passed += test->verdict == NODE_TEST_PASSED;
     v->counts.skipped += test->verdict == NODE_TEST_UNSUPPORTED;
-    if (has_failed && known == NULL) verdict_add_failure(v, code_of(&test->result));
-    if (has_failed && known == NULL && v->counts.failed == 1 && !diagnosis_add_hint(test))
+    if (has_failed && known == nullptr) verdict_add_failure(v, code_of(&test->result));
+    if (has_failed && known == nullptr && v->counts.failed == 1 && !diagnosis_add_hint(test))
         return false;
     c->ignored_harm += test->result.ignored_harm;
     c->setups += test->setup != NODE_SETUP_NONE;
@@ -97,7 +97,7 @@ static bool add_benchmark_failure(struct node_check *c, size_t index,
         verdict_add(&c->verdict, EXIT_NONDETERMINISTIC, "unrepeated",
                     "nondeterminism: %s, failed with %s, and passed when it was run again", origin,
                     failure->signature);
-    else if (is_done && run.has_failed && accept_known(c, run.result) == NULL)
+    else if (is_done && run.has_failed && accept_known(c, run.result) == nullptr)
         stored_finding_report(&run, o, stem, origin, c->printer, &c->verdict);
     scenario_free(&scenario);
     return is_done;
@@ -121,7 +121,7 @@ static bool add_benchmark_failures(struct node_check *c) {
 }
 
 static void add_poor_service(struct node_check *c, const struct poor_service *s) {
-    const bool has_reference = s->reference_run != NULL;
+    const bool has_reference = s->reference_run != nullptr;
     const struct benchmark_choice runs[] = {
         {s->benchmark, s->run->seed}, {s->reference, has_reference ? s->reference_run->seed : 0}};
     char *again = benchmark_save(c->options, runs, 1 + has_reference, false);
@@ -194,13 +194,13 @@ static bool add_bug(void *context, size_t index, const struct job_result *played
         verdict_add(&c->verdict, EXIT_NONDETERMINISTIC, "unrepeated", "%s: nondeterminism: %s",
                     r->path, unconfirmed);
     known_bug_decide(played, &c->node, r);
-    const struct known_entry *known = known_bug_has_failed(r) ? accept_known(c, &r->played) : NULL;
+    const struct known_entry *known = known_bug_has_failed(r) ? accept_known(c, &r->played) : nullptr;
     if (!known_bug_has_failed(r))
         ++*(r->verdict == BUG_INCONCLUSIVE ? &c->verdict.counts.skipped
                                            : &c->verdict.counts.passed);
-    else if (known == NULL) verdict_add_failure(&c->verdict, code_of(&r->played));
+    else if (known == nullptr) verdict_add_failure(&c->verdict, code_of(&r->played));
     c->bugs[r->verdict]++;
-    series->has_run |= r->missing == NULL;
+    series->has_run |= r->missing == nullptr;
     progress_line_clear(&c->progress);
     c->print_bug(c, &series->bugs[index].scenario, r, known);
     show_progress(c);
@@ -235,7 +235,7 @@ void node_check_known_bugs(struct node_check *c) {
     struct file_list files;
     char *directory = installed_directory("scenarios/bugs");
     begin(c);
-    if (directory == NULL) {
+    if (directory == nullptr) {
         verdict_add(&c->verdict, EXIT_USAGE, "input",
                     "cannot find the directory scenarios/bugs of this installation");
     } else if (!file_list_make(&files, &directory, 1)) {

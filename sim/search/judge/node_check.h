@@ -15,7 +15,7 @@
 /* The caller sets the first member, and the printers that its function needs. */
 struct node_check {
     const struct common_options *options;
-    /* These get each test after the verdict has counted it, with the entry that accepts its failure or NULL. */
+    /* These get each test after the verdict has counted it, with the entry that accepts its failure or nullptr. */
     void (*print_test)(const struct node_check *, const struct node_test *,
                        const struct known_entry *);
     void (*print_bug)(const struct node_check *, const struct scenario *,

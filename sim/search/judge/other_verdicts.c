@@ -5,7 +5,7 @@
 
 void verdict_add_machine_test(struct verdict *v, const char *missing,
                               const struct machine_test_result *result) {
-    if (missing != NULL) v->counts.skipped++;
+    if (missing != nullptr) v->counts.skipped++;
     else if (result->has_failed) verdict_add_failure(v, EXIT_VIOLATED);
     else v->counts.passed++;
 }
@@ -19,7 +19,7 @@ void verdict_add_initial_state(struct verdict *v, enum initial_state_outcome out
                     outcome == INITIAL_STATE_HUNG ? "hangs" : "crashes");
     if (outcome == INITIAL_STATE_FAILED)
         verdict_add(v, EXIT_USAGE, "start", "%s: the scenario fails before the search begins",
-                    path != NULL ? path : "start");
+                    path != nullptr ? path : "start");
 }
 
 void verdict_add_exploration(struct verdict *v, enum explore_end end,

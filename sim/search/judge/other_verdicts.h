@@ -9,10 +9,10 @@
 #include "search/explore/explore.h"
 #include "search/explore/initial_state.h"
 
-/* `missing` is why the test was skipped, or NULL. */
+/* `missing` is why the test was skipped, or nullptr. */
 void verdict_add_machine_test(struct verdict *v, const char *missing,
                               const struct machine_test_result *result);
-/* Adds an error unless the start of a search was reached. `path` is that of its scenario, or NULL. */
+/* Adds an error unless the start of a search was reached. `path` is that of its scenario, or nullptr. */
 void verdict_add_initial_state(struct verdict *v, enum initial_state_outcome outcome,
                                const char *node, const char *path);
 /* `failure` is read only if the search has ended with one. */

@@ -33,7 +33,7 @@ static bool is_same(const struct saved_replay *r, const char *outcome) {
     if (a->is_bytes)
         return r->end.has_failed || strcmp(a->build, saved_run_present_build(a, r->run->impl)) == 0;
     if (strcmp(outcome, a->outcome) != 0) return false;
-    if (r->run->scenario != NULL || r->end.has_died) return true;
+    if (r->run->scenario != nullptr || r->end.has_died) return true;
     return f->result.steps == a->at_step && f->result.digest == a->digest;
 }
 
@@ -51,13 +51,13 @@ static enum exit_code explain_mismatch(const struct saved_replay *r, struct text
     char files[2 * PATH_MAX];
     struct text changed = text_begin(files, sizeof files);
     if (strcmp(a->build, saved_run_present_build(a, r->run->impl)) != 0) {
-        text_add(t, r->run->scenario != NULL && !r->end.has_failed
+        text_add(t, r->run->scenario != nullptr && !r->end.has_failed
                         ? "the finding no longer reproduces; unless you have fixed it, "
                         : "this build does not reproduce the run; ");
         add_way_on(r, "", "use the build that saved it", t);
         return EXIT_UNREACHED;
     }
-    if (a->inputs != NULL && real_inputs_add_changed(a->inputs, " ", &changed) > 0) {
+    if (a->inputs != nullptr && real_inputs_add_changed(a->inputs, " ", &changed) > 0) {
         text_add(t, "the run has read real files that have changed since:%s; ", files);
         add_way_on(r, "restore them, or ", "restore them", t);
         return EXIT_UNREACHED;
@@ -97,7 +97,7 @@ static void describe(const struct saved_replay *r, struct finding *f) {
 }
 
 static void judge(const struct saved_replay *r, struct verdict *v) {
-    const struct outcome_text text = outcome_describe(r->end.has_failed ? &r->end.outcome : NULL);
+    const struct outcome_text text = outcome_describe(r->end.has_failed ? &r->end.outcome : nullptr);
     if (r->end.outcome.kills > 0) output_remark("the run was killed externally, and restarted");
     if (!is_same(r, text.outcome)) report_mismatch(r, text.outcome, v);
     else if (r->end.has_failed) verdict_add_outcome(v, &r->end.outcome);
@@ -109,7 +109,7 @@ void saved_replay_run(const struct common_options *o, const char *path, struct r
     struct saved_run *a = &file->saved_run;
     struct saved_replay r = {.options = o, .path = path, .saved_run = a, .run = &file->run};
     if (a->is_bytes) snprintf(a->origin, sizeof a->origin, "%zu bytes", a->size);
-    real_inputs_keep_list(a->inputs != NULL);
+    real_inputs_keep_list(a->inputs != nullptr);
     tracing_begin(&r.tracing, o);
     const double start = clock_seconds();
     struct job job = shrink_input_job(r.run);
@@ -117,7 +117,7 @@ void saved_replay_run(const struct common_options *o, const char *path, struct r
     job.is_unforked = o->no_fork;
     job.trace = &r.tracing.trace;
     const bool is_done = job_run(&job, &r.end);
-    if (job.scenario != NULL) r.end.outcome.nodes = a->config.nodes;
+    if (job.scenario != nullptr) r.end.outcome.nodes = a->config.nodes;
     tracing_end(&r.tracing, o);
     v->counts.steps = r.end.outcome.result.steps;
     v->counts.seconds = clock_seconds() - start;

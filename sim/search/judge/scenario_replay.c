@@ -45,7 +45,7 @@ static void set_seeds(const struct common_options *o, struct job *job) {
     job->last = setup_is_open(job->scenario) ? o->campaign.last : job->first;
 }
 
-/* Returns the implementation for the scenario, or NULL after printing why there is none. */
+/* Returns the implementation for the scenario, or nullptr after printing why there is none. */
 static const struct node_impl *make_job(const struct scenario_replay *session, const char *path,
                                         const struct scenario *s, struct job *job) {
     const struct common_options *o = session->options;
@@ -67,13 +67,13 @@ static const struct node_impl *make_job(const struct scenario_replay *session, c
 /* Reads the scenario. The errors go to stderr, and to the printer. */
 static bool read_scenario(struct scenario_replay *s, const char *path, struct scenario *scenario,
                           struct job *job) {
-    char *errors = NULL;
+    char *errors = nullptr;
     size_t size;
     FILE *out = exit_if_null(open_memstream(&errors, &size));
     bool is_read = scenario_load(path, scenario, out), is_good = is_read;
     fclose(out);
     fputs(errors, stderr);
-    if (is_read && make_job(s, path, scenario, job) == NULL) {
+    if (is_read && make_job(s, path, scenario, job) == nullptr) {
         scenario_free(scenario);
         is_good = false;
     }
@@ -103,7 +103,7 @@ static struct subject subject_of(const struct job *job) {
 static bool is_skipped(struct scenario_replay *s, const char *path, const struct job *job) {
     const struct subject node = subject_of(job);
     const char *missing = requirement_missing(job->scenario, &node);
-    if (missing == NULL || job->verdict != JOB_AS_WRITTEN) return false;
+    if (missing == nullptr || job->verdict != JOB_AS_WRITTEN) return false;
     report_skip(s, path, job, missing);
     return true;
 }
@@ -137,17 +137,17 @@ static enum exit_code code_of_replay(const struct job_result *failure) {
 }
 
 /* Returns the assumption of the scenario that explains its failure or makes its pass meaningless, or
- * NULL. The core, its mutants and a node that the file itself names must meet all assumptions. */
+ * nullptr. The core, its mutants and a node that the file itself names must meet all assumptions. */
 static const char *unmet_assumption(const struct common_options *o, const struct job *job,
                                     const struct job_result *failure) {
     const char *name = job->impl->name;
     bool is_core = strcmp(name, "raft") == 0 || strncmp(name, "mutant:", strlen("mutant:")) == 0;
     const struct subject node = subject_of(job);
-    if (job->verdict != JOB_AS_WRITTEN) return NULL;
-    if (failure == NULL) return requirement_of_kept(job->scenario, &node, job->enabled);
-    if (!o->has_node || is_core) return NULL;
+    if (job->verdict != JOB_AS_WRITTEN) return nullptr;
+    if (failure == nullptr) return requirement_of_kept(job->scenario, &node, job->enabled);
+    if (!o->has_node || is_core) return nullptr;
     const char *broken = requirement_broken(job->scenario, &node, &failure->play);
-    if (broken != NULL || failure->has_died) return broken;
+    if (broken != nullptr || failure->has_died) return broken;
     return requirement_unmet(job->scenario, &node, &failure->play);
 }
 
@@ -155,7 +155,7 @@ static const char *unmet_assumption(const struct common_options *o, const struct
 static void warn_of_broken_guarantee(const struct scenario_report *report) {
     const struct scenario *scenario = report->job->scenario;
     const struct batch_result *r = report->result;
-    if (r->broken == 0 || (r->failure == NULL && !scenario_expects_failure(scenario))) return;
+    if (r->broken == 0 || (r->failure == nullptr && !scenario_expects_failure(scenario))) return;
     output_remark("%s:%u: the scenario needs %s, which the node or a setting rules out",
                   report->path, scenario->statements[r->broken_at].line,
                   guarantees_rule_out(r->broken));
@@ -188,13 +188,13 @@ static struct verdict judge_pass(const struct scenario_report *report, struct ve
     v.claims = claims_make(
         &(struct claimed_runs){.campaign = &runs,
                                .counts = &r->judged.cases,
-                               .has_passed = r->failure == NULL && !expects_failure(job),
+                               .has_passed = r->failure == nullptr && !expects_failure(job),
                                .has_lost_track = r->judged.has_lost_track,
                                .is_store = node_is_store(job->impl)});
     /* The faults of a scenario are its own. */
     free(v.claims.others);
-    v.claims.others = NULL;
-    if (r->judged.has_stopped_clients && r->failure == NULL)
+    v.claims.others = nullptr;
+    if (r->judged.has_stopped_clients && r->failure == nullptr)
         output_remark("note: %s: raftsim stopped the workload at %u entries, because the node took "
                       "no snapshot",
                       report->path, job->impl->log_max / 4 * 3);
@@ -219,17 +219,17 @@ static struct scenario_report report_of(const struct scenario_replay *s, const s
 static void conclude_replay(struct scenario_replay *s, struct scenario_report report) {
     const struct common_options *o = s->options;
     const struct batch_result *result = report.result;
-    if (result->failure == NULL) s->verdict->counts.passed++;
+    if (result->failure == nullptr) s->verdict->counts.passed++;
     else
-        verdict_add_failure(s->verdict, report.nondeterminism != NULL
+        verdict_add_failure(s->verdict, report.nondeterminism != nullptr
                                             ? EXIT_NONDETERMINISTIC
                                             : code_of_replay(result->failure));
-    if (report.nondeterminism != NULL)
+    if (report.nondeterminism != nullptr)
         output_remark("nondeterminism: the same scenario and seed gave two results");
-    if (expects_failure(report.job)) s->verdict->failed_option = NULL;
+    if (expects_failure(report.job)) s->verdict->failed_option = nullptr;
     struct verdict verdict = judge_pass(&report, s->verdict);
     report.verdict = &verdict;
-    report.names_unchecked = o->is_verbose || node_facts(report.job->impl)->decoder != NULL;
+    report.names_unchecked = o->is_verbose || node_facts(report.job->impl)->decoder != nullptr;
     s->printer->finished(o, &report, s->verdict);
     warn_of_broken_guarantee(&report);
     warn_of_clients(&report);
@@ -245,7 +245,7 @@ static void trace_harm(struct scenario_replay *s, const struct job *job,
     static struct job_result end;
     struct job past = scenario_harm_job(job, failure->seed);
     past.trace = &s->tracing.trace;
-    s->tracing.trace.is_resumed = s->tracing.ring == NULL;
+    s->tracing.trace.is_resumed = s->tracing.ring == nullptr;
     if (s->tracing.trace.is_resumed) s->tracing.trace.from = failure->play.steps;
     job_run(&past, &end);
 }
@@ -257,7 +257,7 @@ static void on_finished(void *context, size_t job, const struct batch_result *pl
     struct batch_result copy = *played, *result = &copy;
     struct scenario_report report = report_of(s, &s->jobs[job], result);
     const char *assumption = unmet_assumption(o, report.job, result->failure);
-    if (assumption == NULL && result->failure != NULL) {
+    if (assumption == nullptr && result->failure != nullptr) {
         failure = *played->failure;
         result->failure = &failure;
         if (scenario_harm_add(report.job, &failure) && o->has_trace)
@@ -265,7 +265,7 @@ static void on_finished(void *context, size_t job, const struct batch_result *pl
         repetition_of_scenario(o, &s->tracing, &report);
     }
     if (o->has_trace) tracing_end(&s->tracing, o);
-    if (assumption != NULL) report_skip(s, report.path, report.job, assumption);
+    if (assumption != nullptr) report_skip(s, report.path, report.job, assumption);
     else if (!kept_search_is_needed(o, report.job, result)) conclude_replay(s, report);
     else s->claims[s->claim_count++] = (struct kept_claim){.job = report.job, .result = *result};
 }
@@ -278,7 +278,7 @@ static bool conclude_kept_tests(struct scenario_replay *s) {
         struct scenario_report report = report_of(s, claim->job, &claim->result);
         report.campaign_seeds = claim->seeds;
         report.missed_case = claim->missed_case;
-        if (claim->is_decided || claim->failure != NULL) conclude_replay(s, report);
+        if (claim->is_decided || claim->failure != nullptr) conclude_replay(s, report);
         free(claim->failure);
     }
     return is_done;
@@ -331,9 +331,9 @@ static bool replay_files(struct scenario_replay *s) {
     tracing_begin(&s->tracing, o);
     if (o->has_trace && s->files.count > 0) s->jobs[0].trace = &s->tracing.trace;
     struct trial_memory *trial = trial_process_memory();
-    if (trial == NULL) run_files(s);
+    if (trial == nullptr) run_files(s);
     else if (s->files.count > 0) repetition_serve_job(&s->jobs[0], trial);
-    return trial == NULL;
+    return trial == nullptr;
 }
 
 bool scenario_replay_run(const struct common_options *o, const struct scenario_options *own,

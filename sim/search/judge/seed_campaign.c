@@ -63,15 +63,15 @@ static void on_progress(void *context, const struct campaign *c, const struct ta
 static bool trace_seed(struct run_findings *s) {
     const struct campaign *c = &s->of_seed.campaign;
     static struct job_result result;
-    struct job job = job_of_seed(c, c->first, NULL);
-    if (config_problem(&job.config) != NULL) return true; /* The campaign reports it. */
+    struct job job = job_of_seed(c, c->first, nullptr);
+    if (config_problem(&job.config) != nullptr) return true; /* The campaign reports it. */
     job.trace = &s->tracing.trace;
     bool is_done = job_run(&job, &result);
     /* The process dies of SIGPIPE if the reader of the trace has left. */
     if (is_done && result.has_failed && result.outcome.signal != SIGPIPE)
         s->verdict->failed_option = "--trace";
     tracing_end(&s->tracing, s->options);
-    s->tracing.trace.ring = s->tracing.ring = NULL; /* It was printed. */
+    s->tracing.trace.ring = s->tracing.ring = nullptr; /* It was printed. */
     if (!is_done) os_error_print("trace the run");
     return is_done || interrupt_signal;
 }
@@ -79,7 +79,7 @@ static bool trace_seed(struct run_findings *s) {
 static bool export_seed(const struct common_options *o, struct verdict *v) {
     const struct campaign *c = &o->campaign;
     struct shrink_input run = repetition_input(c, c->first);
-    if (config_problem(&run.config) != NULL) return true; /* The campaign reports it. */
+    if (config_problem(&run.config) != nullptr) return true; /* The campaign reports it. */
     return run_file_export(o, run, v) || interrupt_signal;
 }
 
@@ -97,7 +97,7 @@ static void check_slow_seed(struct run_findings *s, const struct slow_seed *slow
 
 static void check_preemption(struct verdict *v) {
     const char *library = threaded_library_without_preemption();
-    if (library == NULL) return;
+    if (library == nullptr) return;
     verdict_add(v, EXIT_PASSED, "preemption",
                 "the threads of %s offer almost no preemption points, so their races stay hidden; "
                 "compile it with -fsanitize-coverage=trace-pc, or in Rust with "
@@ -139,7 +139,7 @@ static void check_result(struct run_findings *s, const struct campaign_result *r
             "too few seeds: a coverage point was never hit, or the last seeds added coverage");
 }
 
-/* `differential` is NULL without --base. */
+/* `differential` is nullptr without --base. */
 static void report_result(struct run_findings *s, const struct campaign_result *result,
                           const struct differential *differential, double seconds,
                           const struct campaign_options *own) {
@@ -198,19 +198,19 @@ enum exit_code seed_campaign_run(struct common_options options, const struct cam
                                        .killed = on_killed,
                                        .progress = on_progress,
                                        .context = &s,
-                                       .time_use = o->is_verbose ? &s.time_use : NULL};
+                                       .time_use = o->is_verbose ? &s.time_use : nullptr};
     struct paired_campaign paired = {.result.seed_next = o->campaign.first};
     const bool has_seeds = server_trial_run(&o->campaign, &watcher, verdict, &paired.result);
     if (own->rechecks && has_seeds) recheck_begin(&s.recheck, &options, verdict);
-    if (o->campaign.seconds > 0 && own->base == NULL)
+    if (o->campaign.seconds > 0 && own->base == nullptr)
         interrupt_after(o->campaign.seconds + FINDING_GRACE_SECONDS);
     double start = clock_seconds();
     s.of_seed = options;
-    if (o->has_trace || o->export != NULL)
-        s.of_seed.campaign.ignored = known_policy_ignored(&o->campaign, o->campaign.first, NULL);
+    if (o->has_trace || o->export != nullptr)
+        s.of_seed.campaign.ignored = known_policy_ignored(&o->campaign, o->campaign.first, nullptr);
     if (o->has_trace && !trace_seed(&s)) return EXIT_INTERNAL;
-    if (o->export != NULL && !export_seed(&s.of_seed, verdict)) return EXIT_INTERNAL;
-    const bool has_base = has_seeds && own->base != NULL;
+    if (o->export != nullptr && !export_seed(&s.of_seed, verdict)) return EXIT_INTERNAL;
+    const bool has_base = has_seeds && own->base != nullptr;
     if (has_base) base_comparison_run(&s, own->base, &watcher, &paired);
     else if (has_seeds) campaign_run(&o->campaign, &watcher, &paired.result);
     progress_line_clear(&s.line);
@@ -223,7 +223,7 @@ enum exit_code seed_campaign_run(struct common_options options, const struct cam
     }
     const double seconds = clock_seconds() - start;
     if (!has_base) test_idle_cluster(o, &paired.result, verdict);
-    report_result(&s, &paired.result, has_base ? &paired.differential : NULL, seconds, own);
+    report_result(&s, &paired.result, has_base ? &paired.differential : nullptr, seconds, own);
     run_findings_free(&s);
     paired_campaign_free(&paired);
     return verdict->code;

@@ -8,9 +8,9 @@
 #include "summary.h"
 
 struct campaign_options {
-    const char *resume_path;      /* The file of --continue; NULL: none. */
+    const char *resume_path;      /* The file of --continue; nullptr: none. */
     bool rechecks;                /* See recheck.h. */
-    const struct node_impl *base; /* See base_comparison.h; NULL: there is none. */
+    const struct node_impl *base; /* See base_comparison.h; nullptr: there is none. */
     const struct finding_printer *printer;
     /* Gets the concluded verdict, and adds to it what it cannot write. */
     void (*print_summary)(const struct common_options *, const struct summary *, struct verdict *);

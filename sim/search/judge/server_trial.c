@@ -94,8 +94,8 @@ static void note_failure(const struct campaign *c, const struct server_trial *t,
 bool server_trial_run(const struct campaign *c, struct campaign_watcher *watcher,
                       struct verdict *verdict, struct campaign_result *result) {
     if (!node_facts(c->impl)->has_description || c->first == c->last) return true;
-    struct job job = job_of_seed(c, CAMPAIGN_TRIAL_SEED, NULL);
-    if (config_problem(&job.config) != NULL) return true;
+    struct job job = job_of_seed(c, CAMPAIGN_TRIAL_SEED, nullptr);
+    if (config_problem(&job.config) != nullptr) return true;
     struct server_trial *t = exit_if_null(shared_memory_new(sizeof *t));
     t->observer.observe = observe;
     job.observer = &t->observer;

@@ -10,9 +10,9 @@ struct summary {
     const struct campaign *campaign;
     const struct campaign_result *result;
     const struct finding_table *groups;
-    const struct differential *differential; /* That of --base, or NULL. */
+    const struct differential *differential; /* That of --base, or nullptr. */
     const char *build;
-    const char *options; /* The options that reproduce any of its seeds; NULL: too long. */
+    const char *options; /* The options that reproduce any of its seeds; nullptr: too long. */
     double seconds;
     bool has_counts; /* The text lists the coverage counters. */
     bool is_verbose; /* It has the digest, and names all that is off. */

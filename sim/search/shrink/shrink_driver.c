@@ -42,7 +42,7 @@ static void take_text(struct shrink_result *r) {
     r->is_of_other_run = r->state->is_of_other_run[version % 2];
     r->failure = &r->state->failures[version % 2];
     r->description = &r->state->descriptions[version % 2];
-    if (!r->failure->is_found) r->failure = NULL;
+    if (!r->failure->is_found) r->failure = nullptr;
 }
 
 /* The child was killed before it could confirm its best scenario, which is still worth more than the recording.
@@ -122,7 +122,7 @@ bool shrink_driver_run(const struct shrink_input *input,
     *out = (struct shrink_result){.state = shared_memory_new(sizeof *out->state)};
     struct shrink_driver driver = {.input = *input, .state = out->state};
     if (input->workers == 0) driver.input.workers = cpu_count();
-    if (out->state == NULL || !start_child(&driver)) return false;
+    if (out->state == nullptr || !start_child(&driver)) return false;
     enum subprocess_state state = wait_for_child(&driver, progress, context, out);
     if (state == SUBPROCESS_FAILED) return false;
     bool has_stopped = out->is_late || out->is_interrupted || out->state->has_failure;
@@ -148,7 +148,7 @@ void shrink_input_expect(struct shrink_input *input, const struct outcome *outco
 
 const struct node_impl *shrink_reference_for(const struct node_impl *impl) {
     const struct node_impl *raft = node_find("raft");
-    return impl != raft ? raft : NULL;
+    return impl != raft ? raft : nullptr;
 }
 
 struct job shrink_input_job(const struct shrink_input *input) {

@@ -14,8 +14,8 @@
 /* The text is borrowed from `state` until shrink_result_free(). */
 struct shrink_result {
     struct shrink_state *state;
-    const char *text; /* The best scenario so far, with a final 0; NULL: there is none. */
-    const struct signature *failure;       /* The failure of that scenario; NULL: unknown. */
+    const char *text; /* The best scenario so far, with a final 0; nullptr: there is none. */
+    const struct signature *failure;       /* The failure of that scenario; nullptr: unknown. */
     const struct description *description; /* The cluster at that failure, if that is known. */
     bool is_of_other_run; /* It does not come from the input, and a comment in it says so. */
     size_t size;
@@ -36,7 +36,7 @@ void shrink_result_free(struct shrink_result *r);
 
 /* Notes the signature of the finding that the input reproduces, and whether it is a confirmed stall. */
 void shrink_input_expect(struct shrink_input *input, const struct outcome *outcome);
-/* Returns the built-in Raft as a reference, or NULL if `impl` is that Raft. */
+/* Returns the built-in Raft as a reference, or nullptr if `impl` is that Raft. */
 const struct node_impl *shrink_reference_for(const struct node_impl *impl);
 /* Returns a quiet job for the input, which ignores the expectations of a scenario. */
 struct job shrink_input_job(const struct shrink_input *input);

@@ -31,10 +31,10 @@ void session_publish(struct session *a, const struct scenario *s, struct source 
     uint32_t next = state->version + 1;
     char *text =
         a->input->is_recorded_only ? scenario_to_text(s) : signature_write_test(&a->failure, s);
-    FILE *out = text != NULL ? fmemopen(state->texts[next % 2], SHRINK_TEXT_MAX, "w") : NULL;
-    if (out != NULL) fputs(text, out);
+    FILE *out = text != nullptr ? fmemopen(state->texts[next % 2], SHRINK_TEXT_MAX, "w") : nullptr;
+    if (out != nullptr) fputs(text, out);
     free(text);
-    if (out == NULL) return;
+    if (out == nullptr) return;
     if (source.steps != 0 && a->later_origin[0] == 0)
         fprintf(out,
                 "# Shrunk from another run: the settings of seed %" PRIu64
@@ -49,12 +49,12 @@ void session_publish(struct session *a, const struct scenario *s, struct source 
     if (!is_written) state->is_too_long = true;
     if (!is_written || size <= 0) return;
     state->sizes[next % 2] = (size_t)size;
-    state->failures[next % 2] = failure != NULL ? *failure : (struct signature){0};
+    state->failures[next % 2] = failure != nullptr ? *failure : (struct signature){0};
     struct violation *v = &state->failures[next % 2].violation;
     v->harm.searched_runs = state->harm.searched_runs;
     v->harm.searched_steps = state->harm.searched_steps;
     violation_name(v, a->input->named);
-    if (failure != NULL) state->descriptions[next % 2] = a->shrinker.description;
+    if (failure != nullptr) state->descriptions[next % 2] = a->shrinker.description;
     state->is_of_other_run[next % 2] = source.steps != 0 || a->input == &a->later_input;
     state->length = shrink_length(s);
     state->cost = session_cost(s);
@@ -68,7 +68,7 @@ void session_publish_draft(struct session *a, const struct scenario *s) {
     struct shrink_draft *next = &state->drafts[(version + 1) % 2];
     if (version != 0 && session_cost(s) >= state->drafts[version % 2].cost) return;
     char *text = signature_write_test(&a->failure, s);
-    if (text != NULL && strlen(text) < sizeof next->text) {
+    if (text != nullptr && strlen(text) < sizeof next->text) {
         stpcpy(next->text, text);
         next->length = shrink_length(s);
         next->cost = session_cost(s);
@@ -123,7 +123,7 @@ static void report_progress(void *context, struct budget budget) {
     state->replays = a->shrinker.trials.replays;
     if (a->budget.limit != 0) note_work(a, budget);
     state->progress.heartbeat++;
-    if (r == NULL || !r->has_failure) return;
+    if (r == nullptr || !r->has_failure) return;
     if (session_may_stall(s)) state->has_stall = true;
     give_up_if_stuck(a, r, budget);
     if (clock_seconds() < a->published_at + pause) return;
@@ -132,7 +132,7 @@ static void report_progress(void *context, struct budget budget) {
     if (r->options.shows_elections || (state->version != 0 && session_cost(s) >= state->cost))
         return;
     if (a->simulator.screens_stalls && session_may_stall(s)) session_publish_draft(a, s);
-    else session_publish(a, s, r->source, NULL);
+    else session_publish(a, s, r->source, nullptr);
 }
 
 /* A solution of the lab keeps the cluster sizes of the course's tests. */
@@ -156,7 +156,7 @@ void session_record(struct session *a, struct short_run run, struct budget *budg
     struct cluster_config config = input->config;
     struct choices choices = input->choices; /* The run consumes them. */
     if (run.steps != 0) short_runs_draw(&a->runs, run, &config, &choices);
-    if (input->scenario != NULL)
+    if (input->scenario != nullptr)
         recording_of_scenario(&a->simulator, input->scenario, input->seed, out);
     else if (input->is_for_saved_run)
         recording_of_saved_run(&a->simulator, &config, &choices, input->title, out);
@@ -166,7 +166,7 @@ void session_record(struct session *a, struct short_run run, struct budget *budg
 
 bool session_copy_timed_input(const struct session *a, struct scenario *out) {
     const struct shrink_input *input = a->input;
-    return input->scenario != NULL && node_has_tasks(input->impl) &&
+    return input->scenario != nullptr && node_has_tasks(input->impl) &&
            input->seed == setup_seed(input->scenario) &&
            timed_scenario_copy(input->scenario, input->impl->name, out);
 }
@@ -203,7 +203,7 @@ void session_begin_search(struct session *a, struct reduction *r, struct scenari
 }
 
 struct scenario session_end(struct session *a) {
-    a->reduction = NULL;
+    a->reduction = nullptr;
     return shrink_end(&a->shrinker);
 }
 

@@ -43,10 +43,10 @@ struct session {
     struct simulator simulator, *reference;
     struct cluster_place place; /* Of that simulator, for the node that a crash involves. */
     struct shrinker shrinker;
-    struct reduction *reduction; /* From session_begin() to session_end(); otherwise NULL. */
+    struct reduction *reduction; /* From session_begin() to session_end(); otherwise nullptr. */
     struct budget budget;        /* That of all searches without their own. */
     struct signature failure;    /* That of the input. */
-    struct short_runs runs;      /* Their `config` is NULL unless the input is a campaign's seed. */
+    struct short_runs runs;      /* Their `config` is nullptr unless the input is a campaign's seed. */
     struct best {
         struct scenario scenario; /* Owned; it has no statements at first. */
         struct source source;
@@ -91,13 +91,13 @@ struct scenario session_end(struct session *a);
 void session_keep(struct session *a, struct best best);
 
 /* Makes the scenario the result that the parent gets, as a kept test unless it is only recorded.
- * `failure` is that of its last replay, or NULL. */
+ * `failure` is that of its last replay, or nullptr. */
 void session_publish(struct session *a, const struct scenario *s, struct source source,
                      const struct signature *failure);
 /* The parent takes such a draft only if it must kill this process. */
 void session_publish_draft(struct session *a, const struct scenario *s);
 static inline bool session_may_stall(const struct scenario *s) {
-    return scenario_find(s, FORM_LIVENESS) != NULL;
+    return scenario_find(s, FORM_LIVENESS) != nullptr;
 }
 
 #endif

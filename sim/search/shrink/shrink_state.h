@@ -7,12 +7,12 @@
 #include "search/campaign/supervisor.h"
 #include "search/shrink/engine/signature.h"
 
-/* The failing run, or the failing scenario if that is not NULL. */
+/* The failing run, or the failing scenario if that is not nullptr. */
 struct shrink_input {
     const struct node_impl *impl;
-    const struct node_impl *reference; /* A correct implementation, or NULL (pass_order.h). */
+    const struct node_impl *reference; /* A correct implementation, or nullptr (pass_order.h). */
     check_set enabled, named;          /* As in struct campaign. */
-    /* A failure that these entries do not accept never shrinks into one that they do; may be NULL. */
+    /* A failure that these entries do not accept never shrinks into one that they do; may be nullptr. */
     const struct known_list *known;
     struct cluster_config config;
     struct choices choices;
@@ -20,7 +20,7 @@ struct shrink_input {
     uint64_t seed;       /* The seed of the scenario, or that of a campaign's run. */
     char title[96];      /* The title for a recorded run. */
     char signature[160]; /* That of the violation, if it is known. It saves time for a stall. */
-    /* Unless this is NULL, the run is that of its `seed`, and the scenario may come from another run with
+    /* Unless this is nullptr, the run is that of its `seed`, and the scenario may come from another run with
      * the same signature but perhaps another cause: one that shrinks better (short_runs.h). */
     const struct campaign *campaign;
     /* What happens if the input fails with an early warning (harm_search.h). */
@@ -29,7 +29,7 @@ struct shrink_input {
         HARM_IS_KEPT, /* If the input is a scenario that continues to a harm, the result does too. */
         HARM_IS_SOUGHT /* Unless its check is named, other runs are tried as well. */
     } harm;
-    const struct campaign *further; /* That search draws its seeds from it; may be NULL. */
+    const struct campaign *further; /* That search draws its seeds from it; may be nullptr. */
     uint32_t seconds;               /* The time limit; 0: none. */
     uint64_t budget;                /* The limit of work (trial.h); 0: none. */
     uint32_t workers;               /* 0: cpu_count(). */

@@ -25,7 +25,7 @@ struct start {
     bool shares_budget; /* Its passes leave work for later starts. */
     bool may_give_up;
     bool uses_near_miss; /* If no variant has the failure, it edits one that has another. */
-    const struct option_values *options; /* They replace those of an outline's run; may be NULL. */
+    const struct option_values *options; /* They replace those of an outline's run; may be nullptr. */
 };
 
 static struct budget share_of(const struct session *a, uint64_t shares) {
@@ -63,7 +63,7 @@ static void shrink_start(struct session *a, struct start start) {
     if (k->events < a->runs.events / 2)
         k->events = a->runs.events / 2; /* It limits the variants. */
     const size_t first = start.skipped_variants, end = first + start.variants;
-    const bool fails = k->played != NULL && k->candidate != NULL &&
+    const bool fails = k->played != nullptr && k->candidate != nullptr &&
                        (start.reproduce(k, first, end) || start_from_near_miss(a, &start));
     a->budget.spent = r.halved.work = budget.spent;
     budget = share_of(a, start.shares_budget ? PASS_SHARES : 1);
@@ -91,14 +91,14 @@ static void set_options(struct scenario *s, const struct option_values *options)
 
 /* The start gets its scenario here. An outline is never so long that its passes give up. */
 static void shrink_outline(struct session *a, const struct recording *run, struct start start) {
-    if (start.reproduce == NULL) start.reproduce = term_outline_reproduce;
+    if (start.reproduce == nullptr) start.reproduce = term_outline_reproduce;
     start.shares_budget = true;
     start.uses_near_miss = !session_has_best(a, SESSION_READABLE_MAX);
     if (!wire_shows_roles(a->simulator.cluster) ||
         !term_outline_write(&a->shrinker.player, &a->simulator, run,
                             start.reproduce == term_outline_reproduce_with_bursts, &start.scenario))
         return;
-    if (start.options != NULL) set_options(&start.scenario, start.options);
+    if (start.options != nullptr) set_options(&start.scenario, start.options);
     shrink_start(a, start);
 }
 

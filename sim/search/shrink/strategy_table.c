@@ -10,7 +10,7 @@ static bool is_short(const struct session *a) { return session_has_best(a, SESSI
 static bool is_unfinished(const struct session *a) { return has_result(a) && !a->best.is_minimal; }
 
 /* Only the finding of a campaign has a seed's settings and fault rates, from which other runs are drawn. */
-static bool has_other_runs(const struct session *a) { return a->runs.config != NULL; }
+static bool has_other_runs(const struct session *a) { return a->runs.config != nullptr; }
 
 /* ---- conditions for a library ---- */
 
@@ -65,7 +65,7 @@ static bool has_used_up_its_share(const struct session *a) {
 }
 
 static bool is_short_without_elect(const struct session *a) {
-    return may_search(a) && is_short(a) && scenario_find(&a->best.scenario, FORM_ELECT) == NULL;
+    return may_search(a) && is_short(a) && scenario_find(&a->best.scenario, FORM_ELECT) == nullptr;
 }
 
 static bool is_longer_than_input(const struct session *a) {
@@ -73,7 +73,7 @@ static bool is_longer_than_input(const struct session *a) {
 }
 
 static bool is_longer_than_scenario(const struct session *a) {
-    return a->input->scenario != NULL && is_longer_than_input(a);
+    return a->input->scenario != nullptr && is_longer_than_input(a);
 }
 
 /* ---- the table ---- */

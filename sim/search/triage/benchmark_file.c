@@ -34,9 +34,9 @@ char *benchmark_save(const struct common_options *o, const struct benchmark_choi
     text_add_quoted(&t, o->program);
     text_add(&t, " replay");
     for (size_t i = 0; i < count; i++)
-        if (!save_benchmark_run(o, runs[i], is_checked, &t)) return NULL;
+        if (!save_benchmark_run(o, runs[i], is_checked, &t)) return nullptr;
     repro_add_node(o->campaign.impl, &t);
     /* Only a single scenario can be traced. */
     text_add(&t, "%s %s", is_checked ? " --expect pass" : "", count == 1 ? "--trace" : "-v");
-    return t.is_cut ? NULL : exit_if_null(strdup(command));
+    return t.is_cut ? nullptr : exit_if_null(strdup(command));
 }

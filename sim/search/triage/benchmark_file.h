@@ -9,7 +9,7 @@ struct benchmark_choice {
     uint64_t seed;
 };
 
-/* `is_checked` is as for benchmark_scenario(). Returns the command that replays the files, which the caller frees, or NULL if
+/* `is_checked` is as for benchmark_scenario(). Returns the command that replays the files, which the caller frees, or nullptr if
  * they cannot be saved. */
 char *benchmark_save(const struct common_options *o, const struct benchmark_choice *runs,
                      size_t count, bool is_checked);

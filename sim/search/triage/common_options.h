@@ -16,13 +16,13 @@ struct common_options {
     bool has_node;              /* --node names an implementation. */
     bool has_seeds, has_checks; /* --seed or --seeds, and --check, were given. */
     bool has_sizes;             /* --nodes was given. */
-    const char *machine;        /* --machine; NULL: that of the node, or of the file. */
+    const char *machine;        /* --machine; nullptr: that of the node, or of the file. */
     const char *model;          /* --model; likewise. */
     uint32_t observe;           /* --level, as a value of the setting `observe`. */
     bool no_fork;
 
     /* What fails. */
-    const char *known;  /* The file of known findings; NULL: none. */
+    const char *known;  /* The file of known findings; nullptr: none. */
     bool updates_rates; /* That file gets the measured rates. */
     bool warnings_are_errors;
 
@@ -30,10 +30,10 @@ struct common_options {
     const char *out_dir;
     bool no_shrink;
     uint32_t shrink_workers; /* The value of --jobs; 0: it was not given. */
-    const char *export;      /* Where the recorded scenario goes; NULL: nowhere. */
+    const char *export;      /* Where the recorded scenario goes; nullptr: nowhere. */
     bool is_explained;       /* That scenario has comments. */
-    const char *dump;        /* The directory for the nodes' files; NULL: none. */
-    const char *junit;       /* The file that gets JUnit XML; NULL: none. */
+    const char *dump;        /* The directory for the nodes' files; nullptr: none. */
+    const char *junit;       /* The file that gets JUnit XML; nullptr: none. */
 
     /* What is printed. */
     enum output_format format;

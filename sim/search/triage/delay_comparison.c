@@ -25,8 +25,8 @@ static void observe_delays(struct observer *self, const struct cluster *c,
     struct delay_list *list = (struct delay_list *)self;
     if (c->steps > list->last_step) return;
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
-        const char *place = f->type == FACT_LOG ? performed_text_delay(f->u.text) : NULL;
-        if (place == NULL || place == f->u.text || list->count == DELAYS_MAX) continue;
+        const char *place = f->type == FACT_LOG ? performed_text_delay(f->u.text) : nullptr;
+        if (place == nullptr || place == f->u.text || list->count == DELAYS_MAX) continue;
         struct logged_delay *delay = &list->items[list->count++];
         struct text t = text_begin(delay->place, sizeof delay->place);
         text_add_printable(&t, place + strlen(" in "));
@@ -39,7 +39,7 @@ static bool collect(const struct campaign *c, uint64_t seed, const struct seed_l
     static struct job_result result;
     struct campaign campaign = *c;
     campaign.after = *after;
-    struct job job = job_of_seed(&campaign, seed, NULL);
+    struct job job = job_of_seed(&campaign, seed, nullptr);
     out->observer.observe = observe_delays;
     job.observer = &out->observer;
     job.is_quiet = true;
@@ -61,7 +61,7 @@ static void compare(const struct delay_list *fresh, const struct delay_list *lat
 void delay_comparison_run(const struct campaign *c, uint64_t seed, struct nondeterminism *n) {
     if (n->diagnosis.cause != CAUSE_EARLIER_RUNS || !node_has_tasks(c->impl)) return;
     struct delay_list *lists = shared_memory_new(2 * sizeof *lists);
-    if (lists == NULL) return;
+    if (lists == nullptr) return;
     struct seed_list before = {0}, after = n->diagnosis.after;
     if (n->divergence.is_in_one_process) {
         before = after;

@@ -16,13 +16,13 @@ void finding_begin(struct finding *f, const struct common_options *o, const stru
 }
 
 void finding_set_trace(struct finding *f, const struct trace_ring *ring) {
-    if (ring == NULL || ring->count == 0) return;
+    if (ring == nullptr || ring->count == 0) return;
     const size_t size = trace_ring_size(ring->capacity);
     f->trace = memcpy(exit_if_null(malloc(size)), ring, size);
 }
 
 void finding_set(char **member, const char *text) {
-    char *copy = text != NULL ? exit_if_null(strdup(text)) : NULL;
+    char *copy = text != nullptr ? exit_if_null(strdup(text)) : nullptr;
     free(*member);
     *member = copy;
 }
@@ -37,15 +37,15 @@ void finding_free(struct finding *f) {
 }
 
 const struct nondeterminism *finding_nondeterminism(const struct finding *f) {
-    return f->outcome.divergence.is_found ? &f->nondeterminism : NULL;
+    return f->outcome.divergence.is_found ? &f->nondeterminism : nullptr;
 }
 
 const struct violation *finding_violation(const struct finding *f) {
-    return f->shrunk.failure != NULL ? &f->shrunk.failure->violation : &f->outcome.result.violation;
+    return f->shrunk.failure != nullptr ? &f->shrunk.failure->violation : &f->outcome.result.violation;
 }
 
 const struct description *finding_description(const struct finding *f) {
-    return f->shrunk.failure != NULL ? f->shrunk.description : &f->description;
+    return f->shrunk.failure != nullptr ? f->shrunk.description : &f->description;
 }
 
 /* ---- its files ---- */
@@ -85,7 +85,7 @@ static void save_verdict(struct finding *f) {
     struct saved_run saved;
     snprintf(f->unsaved.outcome, sizeof f->unsaved.outcome, "%s %s", outcome_verdict(&f->outcome),
              outcome_name(&f->outcome));
-    if (f->saved_run == NULL || path_is_scenario(f->saved_run)) return;
+    if (f->saved_run == nullptr || path_is_scenario(f->saved_run)) return;
     if (!saved_run_load(f->saved_run, &saved, &error)) {
         output_remark("%s", error.text);
         return;
@@ -98,8 +98,8 @@ static void save_verdict(struct finding *f) {
 /* The steps of the finding's own run are not those of its scenario. */
 static void take_harm(struct finding *f) {
     struct harm *harm = &f->outcome.result.violation.harm;
-    if (f->shrunk.state == NULL) return;
-    *harm = f->shrunk.failure != NULL ? f->shrunk.failure->violation.harm : f->shrunk.state->harm;
+    if (f->shrunk.state == nullptr) return;
+    *harm = f->shrunk.failure != nullptr ? f->shrunk.failure->violation.harm : f->shrunk.state->harm;
     harm->step = 0;
     if (harm->kind == HARM_VIOLATION && f->outcome.result.violation.needs_harm) save_verdict(f);
 }
@@ -111,9 +111,9 @@ void finding_shrink(struct finding *f, const struct shrink_input *run, const cha
     input.is_unshrunk = input.harm == HARM_IS_SOUGHT && f->options->no_shrink;
     if (input.harm == HARM_IS_SOUGHT && violation_is_unproved(outcome_violation(&f->outcome)))
         announce_search(f);
-    if (file != NULL) path_beside(file, ".scn", scenario, sizeof scenario);
-    const bool is_done = shrink_and_save(&input, file != NULL ? scenario : NULL, &f->shrunk);
-    if (file != NULL) name_scenario(f, file, scenario, is_done && f->shrunk.text != NULL);
+    if (file != nullptr) path_beside(file, ".scn", scenario, sizeof scenario);
+    const bool is_done = shrink_and_save(&input, file != nullptr ? scenario : nullptr, &f->shrunk);
+    if (file != nullptr) name_scenario(f, file, scenario, is_done && f->shrunk.text != nullptr);
     take_harm(f);
 }
 
@@ -122,7 +122,7 @@ static void save_scenario(struct finding *f) {
     struct store_error error;
     path_beside(f->saved_run, ".scn", path, sizeof path);
     const bool is_saved =
-        f->shrunk.text != NULL &&
+        f->shrunk.text != nullptr &&
         (store_file(path, STORE_SCENARIO, f->shrunk.text, f->shrunk.size, &error) ||
          output_fail("%s", error.text));
     name_scenario(f, f->saved_run, path, is_saved);
@@ -131,11 +131,11 @@ static void save_scenario(struct finding *f) {
 bool finding_save(struct finding *f) {
     char path[PATH_MAX];
     struct saved_run_error error;
-    if (f->stem[0] == 0 || f->saved_run != NULL) return true;
+    if (f->stem[0] == 0 || f->saved_run != nullptr) return true;
     if (!saved_run_path(f->options->out_dir, f->stem, &f->unsaved, path, sizeof path, &error) ||
         !saved_run_save(path, &f->unsaved, &error))
         return output_fail("%s", error.text);
     finding_set(&f->saved_run, path);
-    if (f->shrunk.state != NULL) save_scenario(f);
+    if (f->shrunk.state != nullptr) save_scenario(f);
     return true;
 }

@@ -9,7 +9,7 @@
 #include "search/campaign/finding_table.h"
 #include "search/shrink/shrink_driver.h"
 
-/* A pointer is NULL if there is no such thing. */
+/* A pointer is nullptr if there is no such thing. */
 struct finding {
     const struct common_options *options; /* Borrowed. */
     const struct known_list *known;       /* Borrowed: the entries that have not accepted it. */
@@ -46,20 +46,20 @@ struct finding {
 struct finding_printer {
     /* Writes the HTML report beside that file of the run, and names it in the finding. */
     void (*write_report)(struct finding *f, const struct shrink_input *run, const char *file);
-    /* `example` is the row of its signature if it is the first one there, and otherwise NULL. */
+    /* `example` is the row of its signature if it is the first one there, and otherwise nullptr. */
     void (*show)(const struct finding *f, struct finding_row *example);
 };
 
 /* The caller ends with finding_free(). */
 void finding_begin(struct finding *f, const struct common_options *o, const struct node_impl *impl,
                    const char *origin);
-/* Copies the ring, unless it is NULL or empty. */
+/* Copies the ring, unless it is nullptr or empty. */
 void finding_set_trace(struct finding *f, const struct trace_ring *ring);
-/* Replaces a path or a command by a copy of the text, which may be NULL. */
+/* Replaces a path or a command by a copy of the text, which may be nullptr. */
 void finding_set(char **member, const char *text);
 void finding_free(struct finding *f);
 
-/* Returns NULL unless two runs have differed. */
+/* Returns nullptr unless two runs have differed. */
 const struct nondeterminism *finding_nondeterminism(const struct finding *f);
 /* Return the violation and the state that reports describe: those of the shrunk run, if there is one. */
 const struct violation *finding_violation(const struct finding *f);
@@ -68,7 +68,7 @@ const struct description *finding_description(const struct finding *f);
 bool finding_can_shrink(const struct finding *f);
 /* True if finding_shrink() has work to do under the finding's options. */
 bool finding_wants_scenario(const struct finding *f);
-/* Shrinks the run within its budget, or the usual one. Saves the scenario beside `file`, unless that is NULL.
+/* Shrinks the run within its budget, or the usual one. Saves the scenario beside `file`, unless that is nullptr.
  * The finding gets the harm that the run asks for (shrink_state.h). With --no-shrink, only a harm has a scenario. */
 void finding_shrink(struct finding *f, const struct shrink_input *run, const char *file);
 /* Saves the run and the scenario that have no files yet. Returns false after printing why. */

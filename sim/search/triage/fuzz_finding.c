@@ -41,14 +41,14 @@ static const struct outcome *replay_plan_once(void *context) {
     r->has_finding = result.has_finding;
     f->outcome = result.outcome;
     f->description = result.description;
-    return r->is_done && r->has_finding ? &f->outcome : NULL;
+    return r->is_done && r->has_finding ? &f->outcome : nullptr;
 }
 
 static bool replay_plan(struct fuzz_finding *f, bool *has_finding) {
     struct shrink_input *run = &f->file.run;
     struct plan_replay replay = {.found = f};
     f->record = run_record_new(run->config.nodes, run->config.steps);
-    if (f->record == NULL) return false;
+    if (f->record == nullptr) return false;
     harmless_loop_run(&(struct harmless_loop){.known = run->known,
                                               .ignored = &run->config.ignored,
                                               .run = replay_plan_once,
@@ -83,7 +83,7 @@ static bool export_scenario(struct fuzz_finding *f, const struct common_options 
     const int size = asprintf(&text, "%s%s", lines, f->exported.text);
     free(f->exported.text);
     scenario_free(&f->file.scenario);
-    const bool is_read = scenario_parse(exit_if_null(size >= 0 ? text : NULL), (size_t)size,
+    const bool is_read = scenario_parse(exit_if_null(size >= 0 ? text : nullptr), (size_t)size,
                                         &f->file.scenario, &errors);
     free(text);
     f->file.run.seed = setup_seed(&f->file.scenario);
@@ -124,7 +124,7 @@ enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct common
                                      const struct known_list *known, struct failing_input input) {
     struct common_options named = *o;
     named.has_node = false; /* The input names its node, with the upgrade and the state machine. */
-    named.machine = named.model = NULL;
+    named.machine = named.model = nullptr;
     *f = (struct fuzz_finding){.input = input};
     tracing_begin(&f->tracing, o);
     bool is_plan = input.target == FUZZER_PLANS, has_finding = false;
@@ -143,7 +143,7 @@ enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct common
 
 static void free_trace(struct fuzz_finding *f) {
     struct trace_ring *ring = f->tracing.ring;
-    if (ring != NULL) shared_memory_free(ring, trace_ring_size(ring->capacity));
+    if (ring != nullptr) shared_memory_free(ring, trace_ring_size(ring->capacity));
 }
 
 void fuzz_finding_close(struct fuzz_finding *f) {
@@ -208,7 +208,7 @@ static bool fails_again(struct fuzz_finding *f, const struct common_options *o,
     if (!replay_actions(f, o, &has_finding) || !has_finding || f->exported.is_ruled_out)
         return false;
     outcome_signature(&f->outcome, signature);
-    return strcmp(signature, wanted) == 0 && known_find(f->file.run.known, &f->outcome) == NULL;
+    return strcmp(signature, wanted) == 0 && known_find(f->file.run.known, &f->outcome) == nullptr;
 }
 
 /* Each trial has a copy of the finding, so an interrupt loses nothing. */
@@ -252,7 +252,7 @@ static bool choose_path(const struct fuzz_finding *f, const struct common_option
         if (number > 1) text_add(&t, "-%u", number);
         if (!t.is_cut && (exists(path, ".run") || exists(path, ".scn") || exists(path, ".html")))
             continue;
-        text_add(&t, "%s", f->record != NULL ? ".run" : ".scn");
+        text_add(&t, "%s", f->record != nullptr ? ".run" : ".scn");
         if (t.is_cut) return output_fail("--out: the path is too long");
         return store_make_directories(path) ||
                output_fail("cannot create %s: %s", path, strerror(errno));
@@ -262,7 +262,7 @@ static bool choose_path(const struct fuzz_finding *f, const struct common_option
 static bool save_fuzzed_run(const struct fuzz_finding *f, const char *origin, const char *path) {
     struct saved_run a;
     struct saved_run_error error;
-    if (!run_record_describe(f->record, NULL, &f->file.run, &f->outcome, origin, &a)) return false;
+    if (!run_record_describe(f->record, nullptr, &f->file.run, &f->outcome, origin, &a)) return false;
     bool is_saved = saved_run_save(path, &a, &error);
     free(a.actions);
     return is_saved || output_fail("%s", error.text);
@@ -284,7 +284,7 @@ static bool save_actions(const struct fuzz_finding *f, const char *path) {
 bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
                          const struct finding_printer *printer) {
     static struct finding found;
-    const bool is_plan = f->record != NULL;
+    const bool is_plan = f->record != nullptr;
     found.outcome = f->outcome;
     const bool shrinks = finding_can_shrink(&found) && !o->no_shrink;
     if (shrinks) remove_needless_edits(f, o);
@@ -307,9 +307,9 @@ bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
     if (is_plan) {
         finding_set(&found.saved_run, is_saved ? path : f->input.path);
     } else if (is_saved) {
-        stored_finding_add_command(o, path, NULL, &again);
+        stored_finding_add_command(o, path, nullptr, &again);
         finding_set(&found.scenario, path);
-        finding_set(&found.again, again.is_cut ? NULL : command);
+        finding_set(&found.again, again.is_cut ? nullptr : command);
     }
     if (is_saved && finding_wants_scenario(&found)) {
         struct shrink_input run = f->file.run;
@@ -319,7 +319,7 @@ bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
         if (shrinks) printer->write_report(&found, &f->file.run, path);
         f->outcome = found.outcome;
     }
-    printer->show(&found, NULL);
+    printer->show(&found, nullptr);
     finding_free(&found);
     return is_saved;
 }

@@ -19,7 +19,7 @@ struct fuzz_finding {
     /* Private. */
     struct failing_input input;
     struct run_file file;
-    struct choice_list *record; /* NULL for a scenario with edits, which has the next three. */
+    struct choice_list *record; /* nullptr for a scenario with edits, which has the next three. */
     struct near_start start;
     struct near_edits edits;
     struct near_export exported;

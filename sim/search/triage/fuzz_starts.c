@@ -35,12 +35,12 @@ static const struct node_impl *find_node(const struct common_options *o, const c
                                          const char *input) {
     static struct scenario_errors errors;
     struct scenario s;
-    const struct node_impl *impl = NULL;
+    const struct node_impl *impl = nullptr;
     if (!scenario_parse(input, strlen(input), &s, &errors)) {
         output_remark("%s: %s", path, errors.items[0].text);
-        return NULL;
+        return nullptr;
     }
-    if (o->has_node || scenario_find(&s, FORM_NODE_ONE) == NULL)
+    if (o->has_node || scenario_find(&s, FORM_NODE_ONE) == nullptr)
         impl = node_of_scenario(o, path, &s);
     else output_remark("%s: cannot fuzz a mixed cluster; add --node", path);
     scenario_free(&s);
@@ -62,13 +62,13 @@ bool fuzz_starts_read(struct common_options *o, char **paths, size_t count,
             return output_fail("%s: expected a scenario; 'raftsim shrink' makes one of a saved run",
                                path);
         s->input = near_corpus_read(path, stderr);
-        const struct node_impl *impl = s->input != NULL ? find_node(&given, path, s->input) : NULL;
-        if (impl == NULL) return false;
+        const struct node_impl *impl = s->input != nullptr ? find_node(&given, path, s->input) : nullptr;
+        if (impl == nullptr) return false;
         if (out->fitting == 0) campaign_set_node(&o->campaign, impl);
         s->missing = strcmp(impl->name, o->campaign.impl->name) == 0
                          ? near_corpus_missing(s->input, &o->campaign, true)
                          : "another node or state machine than the first scenario";
-        if (s->missing != NULL) continue;
+        if (s->missing != nullptr) continue;
         out->fitting++;
         out->hash += XXH3_64bits(s->input, strlen(s->input));
     }
@@ -76,7 +76,7 @@ bool fuzz_starts_read(struct common_options *o, char **paths, size_t count,
 }
 
 void fuzz_starts_free(struct fuzz_starts *starts) {
-    for (size_t i = 0; starts->items != NULL && i < starts->files.count; i++)
+    for (size_t i = 0; starts->items != nullptr && i < starts->files.count; i++)
         free(starts->items[i].input);
     free(starts->items);
     file_list_free(&starts->files);

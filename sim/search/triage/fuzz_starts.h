@@ -10,7 +10,7 @@ struct fuzz_starts {
     struct file_list files;
     struct fuzz_start {
         char *input;         /* Owned (near_input.h). */
-        const char *missing; /* Why it is skipped, as in struct near_start; NULL: it is not. */
+        const char *missing; /* Why it is skipped, as in struct near_start; nullptr: it is not. */
     } *items;                /* Owned: one for each file. */
     size_t fitting;
     uint64_t hash; /* Of those that fit. */

@@ -25,7 +25,7 @@
 
 static bool may_update(const struct common_options *o) {
     struct store_error error;
-    if (o->known == NULL) return output_fail("--update-rates needs --known");
+    if (o->known == nullptr) return output_fail("--update-rates needs --known");
     if (o->campaign.shards > 1)
         return output_fail("--update-rates cannot be used with --shard; use it with 'merge'");
     return store_probe_file(o->known, STORE_UPDATE, &error) ||
@@ -44,7 +44,7 @@ static void warn_of_reasons(const struct known_list *list) {
 /* The scenario of an entry is often the file of an earlier finding. */
 static bool spare_scenarios(const struct common_options *o, const struct known_list *list) {
     for (size_t i = 0; i < list->count; i++)
-        if (list->entries[i].scenario != NULL) store_spare(list->entries[i].scenario);
+        if (list->entries[i].scenario != nullptr) store_spare(list->entries[i].scenario);
     return list->count == 0 || named_outputs_probe(o);
 }
 
@@ -52,7 +52,7 @@ bool known_policy_load(const struct common_options *o, struct known_list *out) {
     char message[OUTPUT_COMMAND_MAX];
     struct text error = text_begin(message, sizeof message);
     *out = (struct known_list){0};
-    bool is_loaded = o->known == NULL || known_load(out, o->known, &error) ||
+    bool is_loaded = o->known == nullptr || known_load(out, o->known, &error) ||
                      output_fail("--known: %s", message);
     if (is_loaded) warn_of_reasons(out);
     if (is_loaded && spare_scenarios(o, out) && (!o->updates_rates || may_update(o))) return true;
@@ -77,14 +77,14 @@ static bool has_harmless(const struct known_list *list) {
 
 static const struct outcome *run_seed(void *context) {
     struct seed_run *s = context;
-    if (!job_run(&s->run, &s->result) || !s->result.has_failed) return NULL;
-    return known_find(s->known, &s->result.outcome) != s->until ? &s->result.outcome : NULL;
+    if (!job_run(&s->run, &s->result) || !s->result.has_failed) return nullptr;
+    return known_find(s->known, &s->result.outcome) != s->until ? &s->result.outcome : nullptr;
 }
 
 struct ignored known_policy_ignored(const struct campaign *c, uint64_t seed,
                                     const struct known_entry *until) {
-    struct seed_run s = {.run = job_of_seed(c, seed, NULL), .known = c->known, .until = until};
-    if (config_problem(&s.run.config) != NULL || !has_harmless(c->known)) return c->ignored;
+    struct seed_run s = {.run = job_of_seed(c, seed, nullptr), .known = c->known, .until = until};
+    if (config_problem(&s.run.config) != nullptr || !has_harmless(c->known)) return c->ignored;
     harmless_loop_run(&(struct harmless_loop){
         .known = c->known, .ignored = &s.run.config.ignored, .run = run_seed, .context = &s});
     return s.run.config.ignored;
@@ -171,11 +171,11 @@ static enum exit_code check_entry(const struct common_options *o, const struct k
     }
     outcome_signature(&stored.outcome, signature);
     const struct circumstances *run = &stored.outcome.result.circumstances;
-    struct known_entry *accepting = NULL;
+    struct known_entry *accepting = nullptr;
     if (known_accepts(entry, signature, run)) accepting = entry;
     else if (entry->migration.may_meet_other_bug)
         accepting = known_find_signature(list, signature, run);
-    if (accepting != NULL) accepting->is_reproduced = true;
+    if (accepting != nullptr) accepting->is_reproduced = true;
     else report_other_failure(o, list, entry, impl, &stored.outcome, v);
     return EXIT_PASSED;
 }
@@ -194,7 +194,7 @@ enum exit_code known_policy_replay(const struct common_options *o, const struct 
     enum exit_code code = EXIT_PASSED;
     if (!fits_node(list, impl)) return EXIT_USAGE;
     for (size_t i = 0; i < list->count && code != EXIT_INTERRUPTED; i++)
-        if (list->entries[i].scenario != NULL)
+        if (list->entries[i].scenario != nullptr)
             code = exit_code_worse(code, check_entry(o, list, &list->entries[i], impl, v));
     return code;
 }
@@ -248,7 +248,7 @@ void known_policy_check_undecided(const struct common_options *o, const struct c
     struct text t = text_begin(command, sizeof command);
     if (r->undecided == 0 || c->shards > 1) return;
     repro_command(c, o->program, r->undecided_seed, &t);
-    if (o->known != NULL) {
+    if (o->known != nullptr) {
         text_add(&t, " --known ");
         text_add_quoted(&t, o->known);
     }

@@ -30,7 +30,7 @@ void known_policy_advise(const char *program, const struct campaign *c,
                          const struct known_entry *entry, struct text *advice);
 
 /* Returns the signatures that the campaign's run of that seed ignores by the time that it ends, or
- * reaches a finding of `until`, which may be NULL. */
+ * reaches a finding of `until`, which may be nullptr. */
 struct ignored known_policy_ignored(const struct campaign *c, uint64_t seed,
                                     const struct known_entry *until);
 /* Applies --max-undecided. The share of a shard is left to `merge`, like its rates. */

@@ -4,7 +4,7 @@
 
 static bool probe(const char *option, const char *path, enum store_kind kind) {
     struct store_error error;
-    return path == NULL || store_probe_file(path, kind, &error) ||
+    return path == nullptr || store_probe_file(path, kind, &error) ||
            output_fail("%s: %s", option, error.text);
 }
 

@@ -203,7 +203,7 @@ static void add_diagnosis(struct text *t, const struct nondeterminism *n) {
 }
 
 const char *nondeterminism_again(const struct nondeterminism *n) {
-    return n->diagnosis.is_reliable && n->command[0] != 0 ? n->command : NULL;
+    return n->diagnosis.is_reliable && n->command[0] != 0 ? n->command : nullptr;
 }
 
 void nondeterminism_add_lines(struct text *t, const struct nondeterminism *n, const char *before) {
@@ -237,7 +237,7 @@ void nondeterminism_print(const struct nondeterminism *n) {
 /* ---- JSON ---- */
 
 static void put_end(struct json_writer *w, const struct run_end *end) {
-    json_begin_object(w, NULL);
+    json_begin_object(w, nullptr);
     signature_put(w, end->signature);
     json_put_uint(w, "step", end->steps);
     json_close(w);
@@ -269,8 +269,8 @@ void nondeterminism_put(struct json_writer *w, const struct nondeterminism *n) {
     json_put_uint(w, "fresh_reproductions", d->fresh_matches);
     t = text_begin(words, sizeof words);
     seed_list_print(&d->after, &t);
-    json_put_string(w, "after", t.length > 0 ? words : NULL);
-    json_put_string(w, "command", n->command[0] != 0 ? n->command : NULL);
+    json_put_string(w, "after", t.length > 0 ? words : nullptr);
+    json_put_string(w, "command", n->command[0] != 0 ? n->command : nullptr);
     json_put_uint(w, "trials", d->trials);
     json_put_uint(w, "reproductions", d->reproductions);
     json_close(w);

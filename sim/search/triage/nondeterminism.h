@@ -28,7 +28,7 @@ uint64_t nondeterminism_first_step(const struct nondeterminism *n);
 /* Adds what the other run did. If one of them failed, the text continues its message. */
 void nondeterminism_add_other_run(struct text *t, const struct divergence *divergence);
 
-/* Returns the command if it is verified to reproduce the finding, or else NULL. */
+/* Returns the command if it is verified to reproduce the finding, or else nullptr. */
 const char *nondeterminism_again(const struct nondeterminism *n);
 /* Adds the diagnosis, the usual causes, and the command unless it is verified. Each line starts with
  * `before`. */

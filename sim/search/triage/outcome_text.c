@@ -78,7 +78,7 @@ static void describe(const struct outcome *outcome, struct text *t) {
 
 struct outcome_text outcome_describe(const struct outcome *outcome) {
     struct outcome_text out = {"held", "every check held"};
-    if (outcome == NULL) return out;
+    if (outcome == nullptr) return out;
     struct text o = text_begin(out.outcome, sizeof out.outcome);
     struct text t = text_begin(out.message, sizeof out.message);
     describe(outcome, &t);
@@ -97,7 +97,7 @@ struct outcome_text outcome_describe(const struct outcome *outcome) {
 const char *finding_section(const struct violation *v) {
     return v->is_found && v->check != CHECK_CONTRACT && v->check != CHECK_PANIC
                ? check_table[v->check].section
-               : NULL;
+               : nullptr;
 }
 
 void finding_add_evidence(struct text *t, const struct violation *v) {
@@ -119,9 +119,9 @@ void finding_relate(const struct known_list *list, const char *signature,
     known_explain(list, signature, run, &unmet);
     const struct circumstances *runs[3] = {run};
     size_t count = 1;
-    if (shrunk != NULL && shrunk->shrunk_circumstances.involved != 0)
+    if (shrunk != nullptr && shrunk->shrunk_circumstances.involved != 0)
         runs[count++] = &shrunk->shrunk_circumstances;
-    if (shrunk != NULL && shrunk->shrunk.failure != NULL)
+    if (shrunk != nullptr && shrunk->shrunk.failure != nullptr)
         runs[count++] = &shrunk->shrunk.failure->circumstances;
     known_suggest(signature, runs, count, &line);
 }
@@ -134,5 +134,5 @@ void finding_relate_in(const struct known_list *list, const struct outcome *outc
 }
 
 bool finding_has_known_file(const struct known_list *list) {
-    return list != NULL && list->path != NULL;
+    return list != nullptr && list->path != nullptr;
 }

@@ -46,40 +46,40 @@ static void add_rechecked_scenario(struct recheck *r, uint64_t seed, const char 
 static bool read_line(struct recheck *r, char *line) {
     uint64_t seed;
     char *end = strchr(line, '\n');
-    if (end == NULL) return false;
+    if (end == nullptr) return false;
     *end = 0;
     const char *rest = parse_number(line, seed_max, &seed);
-    if (rest == NULL) return false;
+    if (rest == nullptr) return false;
     if (!r->has_failed) {
         r->has_failed = true;
         r->seed = seed;
         return rest[0] == 0;
     }
-    if (rest[0] != ' ' || rest[1] == 0 || strchr(rest, '/') != NULL) return false;
+    if (rest[0] != ' ' || rest[1] == 0 || strchr(rest, '/') != nullptr) return false;
     add_rechecked_scenario(r, seed, rest + 1);
     return true;
 }
 
-/* Returns NULL, or why the list cannot be used. Only a regular file is opened, because a pipe blocks. */
+/* Returns nullptr, or why the list cannot be used. Only a regular file is opened, because a pipe blocks. */
 static const char *read_list(struct recheck *r) {
     char line[32 + NAME_MAX];
     struct stat status;
-    if (stat(r->path, &status) != 0) return errno == ENOENT ? NULL : strerror(errno);
+    if (stat(r->path, &status) != 0) return errno == ENOENT ? nullptr : strerror(errno);
     if (!S_ISREG(status.st_mode)) return "not a regular file";
     FILE *in = fopen(r->path, "r");
-    if (in == NULL) return strerror(errno);
+    if (in == nullptr) return strerror(errno);
     bool is_valid = true;
-    while (is_valid && fgets(line, sizeof line, in) != NULL) is_valid = read_line(r, line);
+    while (is_valid && fgets(line, sizeof line, in) != nullptr) is_valid = read_line(r, line);
     fclose(in);
     r->is_read = is_valid && r->has_failed;
-    return r->is_read ? NULL : "not a list of failures";
+    return r->is_read ? nullptr : "not a list of failures";
 }
 
 void recheck_add(struct recheck *r, uint64_t seed, const char *scenario) {
     if (r->path[0] == 0) return;
     if (!r->has_failed || seed > r->seed) r->seed = seed;
     r->has_failed = r->is_changed = true;
-    if (scenario != NULL) add_rechecked_scenario(r, seed, strrchr(scenario, '/') + 1);
+    if (scenario != nullptr) add_rechecked_scenario(r, seed, strrchr(scenario, '/') + 1);
 }
 
 void recheck_end(const struct recheck *r, struct verdict *v) {
@@ -90,7 +90,7 @@ void recheck_end(const struct recheck *r, struct verdict *v) {
     snprintf(path, sizeof path, "%s", r->path);
     store_make_directories(path); /* If that fails, so does the next call. */
     FILE *out = store_open(&store, r->path, r->is_read ? STORE_UPDATE : STORE_NEW, &error);
-    if (out != NULL) {
+    if (out != nullptr) {
         fprintf(out, "%" PRIu64 "\n", r->seed);
         for (size_t i = 0; i < r->count; i++)
             fprintf(out, "%" PRIu64 " %s\n", r->scenarios[i].seed, r->scenarios[i].name);
@@ -135,7 +135,7 @@ static enum replay_outcome replay(const struct common_options *o, const char *na
     if (!is_done && !interrupt_signal) os_error_print("replay a saved failure");
     if (!is_done || stored.is_ruled_out) return SKIPPED;
     if (!stored.has_failed) return PASSED;
-    if (known_find(stored.known, &stored.outcome) != NULL) return SKIPPED;
+    if (known_find(stored.known, &stored.outcome) != nullptr) return SKIPPED;
     report_failure(o, path, &stored.outcome, v);
     return FAILED;
 }
@@ -144,7 +144,7 @@ void recheck_begin(struct recheck *r, struct common_options *o, struct verdict *
     struct campaign *c = &o->campaign;
     name_file(r, o);
     const char *problem = read_list(r);
-    if (problem != NULL) {
+    if (problem != nullptr) {
         verdict_add(v, EXIT_PASSED, "saved-failure", "earlier failures were not replayed: %s: %s",
                     r->path, problem);
         r->has_failed = false;

@@ -34,7 +34,7 @@ struct recheck {
 /* Replays the scenarios, adds an error for those that still fail, and chooses the seeds of the campaign.
  * It stops early if interrupt_signal is set. */
 void recheck_begin(struct recheck *r, struct common_options *o, struct verdict *v);
-/* `scenario` is a path in OUT, or NULL if the finding was not shrunk. */
+/* `scenario` is a path in OUT, or nullptr if the finding was not shrunk. */
 void recheck_add(struct recheck *r, uint64_t seed, const char *scenario);
 /* Saves the list, if there are new failures. */
 void recheck_end(const struct recheck *r, struct verdict *v);

@@ -55,10 +55,10 @@ static enum exit_code shrink_run_file(const char *source, struct run_file *file,
     struct shrink_result r;
     enum exit_code code = EXIT_UNREACHED;
     file->run.budget = SHRINK_BUDGET;
-    if (!shrink_and_save(&file->run, NULL, &r)) code = EXIT_INTERNAL;
+    if (!shrink_and_save(&file->run, nullptr, &r)) code = EXIT_INTERNAL;
     else if (r.is_interrupted) code = EXIT_INTERRUPTED;
-    else if (r.text != NULL) code = parse_text(source, r.text, out);
-    else if (file->run.scenario != NULL && scenario_expects_failure(file->run.scenario))
+    else if (r.text != nullptr) code = parse_text(source, r.text, out);
+    else if (file->run.scenario != nullptr && scenario_expects_failure(file->run.scenario))
         code = parse_text(source, file->saved_run.actions, out);
     else if (!r.state->has_failure)
         output_remark("%s: no check fails and no node crashes, so there is nothing to keep",
@@ -107,34 +107,34 @@ static void make_test(const struct common_options *o, struct scenario *s) {
     const char *crash = scenario_expects_failure(s) ? "aborted" : "unknown";
     kept_test_make(s, scenario_find_subject(s, &check) ? check_table[check].name : crash,
                    UNMEASURED_SEEDS);
-    if (!o->has_node && scenario_find(s, FORM_NODE) == NULL) name_default_node(s);
+    if (!o->has_node && scenario_find(s, FORM_NODE) == nullptr) name_default_node(s);
 }
 
 /* ---- trying it ---- */
 
 struct test_trial {
-    const struct node_impl *impl; /* NULL: the test was not tried. */
+    const struct node_impl *impl; /* nullptr: the test was not tried. */
     struct job_result result;
-    const char *need;                      /* Why a replay will skip the test; NULL: it will not. */
+    const char *need;                      /* Why a replay will skip the test; nullptr: it will not. */
     char signature[OUTCOME_SIGNATURE_MAX]; /* Empty unless a check has failed, or a node crashed. */
     struct reliability reliability;        /* It has no trials if it was not measured. */
 };
 
-/* Returns NULL if the node cannot be opened. That is usual for a program, which only --node starts. */
+/* Returns nullptr if the node cannot be opened. That is usual for a program, which only --node starts. */
 static const struct node_impl *open_node(const struct common_options *o, const char *source,
                                          const struct scenario *s) {
     struct scenario_impl_error error = {0};
     if (o->has_node) return node_of_scenario(o, source, s);
-    return scenario_is_regression_test(s) && scenario_find(s, FORM_NODE) == NULL
-               ? NULL
+    return scenario_is_regression_test(s) && scenario_find(s, FORM_NODE) == nullptr
+               ? nullptr
                : scenario_impl(s, &error);
 }
 
 static const char *find_need(const struct scenario *s, const struct test_trial *t) {
     const struct subject node = {.impl = t->impl, .observe = OBSERVE_ALL};
     const char *need = requirement_missing(s, &node);
-    if (need == NULL) need = requirement_broken(s, &node, &t->result.play);
-    if (need == NULL && !t->result.has_died && shared_is_meant(t->impl->name))
+    if (need == nullptr) need = requirement_broken(s, &node, &t->result.play);
+    if (need == nullptr && !t->result.has_died && shared_is_meant(t->impl->name))
         need = requirement_unmet(s, &node, &t->result.play);
     return need;
 }
@@ -147,7 +147,7 @@ static bool try_test(struct scenario *s, struct test_trial *t) {
     fflush(stdout);
     if (!job_run(&job, &t->result)) return false;
     t->need = find_need(s, t);
-    if (t->need != NULL || !t->result.has_finding) return true;
+    if (t->need != nullptr || !t->result.has_finding) return true;
     outcome_signature(&t->result.outcome, t->signature);
     if (!scenario_is_regression_test(s)) return true;
     kept_test_make(s, t->signature, 1); /* Without its line, other seeds would not vary the test. */
@@ -185,7 +185,7 @@ static enum old_file compare_old_file(const char *path, const struct scenario *s
     char *old_text = text_without_kept(&old), *new_text = text_without_kept(s);
     char *whole = exit_if_null(scenario_to_text(&old));
     const bool is_kept =
-        scenario_find(&old, FORM_KEPT) != NULL && scenario_file_is(path, whole, strlen(whole));
+        scenario_find(&old, FORM_KEPT) != nullptr && scenario_file_is(path, whole, strlen(whole));
     const bool is_same = strcmp(old_text, new_text) == 0;
     free(old_text), free(new_text), free(whole);
     scenario_free(&old);
@@ -198,7 +198,7 @@ static bool save(const struct scenario *s, const char *path, enum store_kind kin
     snprintf(directory, sizeof directory, "%s", path);
     if (!store_make_directories(directory))
         return output_fail("cannot create %s: %s", directory, strerror(errno));
-    char *text = exit_if_null(s->has_failed ? NULL : scenario_to_text(s));
+    char *text = exit_if_null(s->has_failed ? nullptr : scenario_to_text(s));
     const bool is_saved = store_file(path, kind, text, strlen(text), &error);
     free(text);
     return is_saved || output_fail("%s", error.text);
@@ -212,7 +212,7 @@ static enum exit_code try_and_save(struct scenario *s, const char *path, struct 
         output_remark("%s exists, and differs; choose another name with -o FILE", path);
         return EXIT_USAGE;
     }
-    if (t->impl != NULL && !try_test(s, t)) {
+    if (t->impl != nullptr && !try_test(s, t)) {
         if (interrupt_signal) return EXIT_INTERRUPTED;
         os_error_print("run the test");
         return EXIT_INTERNAL;
@@ -250,8 +250,8 @@ static void print_failure(const struct test_trial *t) {
 
 static void print_outcome(const struct test_trial *t) {
     fflush(stdout);
-    if (t->impl == NULL) puts("  it was not tried; add --node to check that it fails reliably");
-    else if (t->need != NULL)
+    if (t->impl == nullptr) puts("  it was not tried; add --node to check that it fails reliably");
+    else if (t->need != nullptr)
         warning_print("kept-test", "the test will be skipped, because it needs %s", t->need);
     else if (!t->result.has_failed)
         warning_print("kept-test", "the test passes on %s, which is right only if the bug is fixed",
@@ -284,7 +284,7 @@ static enum exit_code keep(const struct common_options *o, const char *source, s
     static struct node_name name;
     static struct test_trial trial;
     trial = (struct test_trial){.impl = open_node(o, source, s)};
-    if (o->has_node && trial.impl == NULL) return EXIT_USAGE;
+    if (o->has_node && trial.impl == nullptr) return EXIT_USAGE;
     if (!node_name_parse(setup_node(s), &name)) name.node[0] = 0;
     bool has_more = name.upgrade[0] != 0 || name.machine[0] != 0;
     make_test(o, s);
@@ -297,7 +297,7 @@ static enum exit_code keep(const struct common_options *o, const char *source, s
     print_outcome(&trial);
     print_command(o, path, &name);
     const bool is_undecided = !trial.result.has_died && trial.result.play.outcome == PLAY_UNDECIDED;
-    return trial.need != NULL || is_undecided ? EXIT_UNREACHED : EXIT_PASSED;
+    return trial.need != nullptr || is_undecided ? EXIT_UNREACHED : EXIT_PASSED;
 }
 
 enum exit_code regression_test_keep(const struct common_options *o, const char *source,

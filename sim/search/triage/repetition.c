@@ -29,7 +29,7 @@ struct shrink_input repetition_input(const struct campaign *c, uint64_t seed) {
     char origin[80];
     write_origin(c, seed, origin, sizeof origin);
     snprintf(run.title, sizeof run.title, "A run of %s", origin);
-    campaign_draw(c, seed, NULL, &run.config, &run.choices);
+    campaign_draw(c, seed, nullptr, &run.config, &run.choices);
     return run;
 }
 
@@ -54,7 +54,7 @@ static void own_records(struct saved_run *a) {
     struct choice *items = exit_if_null(calloc(a->choices.count + 1, sizeof *items));
     a->choices.items = memcpy(items, a->choices.items, a->choices.count * sizeof *items);
     a->choices.capacity = a->choices.count;
-    if (a->inputs != NULL) a->inputs = exit_if_null(strdup(a->inputs));
+    if (a->inputs != nullptr) a->inputs = exit_if_null(strdup(a->inputs));
 }
 
 static bool save_run(struct repetition *r, enum saving saving) {
@@ -87,7 +87,7 @@ static bool save_run(struct repetition *r, enum saving saving) {
 static void drop_records(struct repetition *r) {
     run_record_free(r->choices);
     scenario_record_free(&r->actions);
-    r->choices = NULL;
+    r->choices = nullptr;
 }
 
 /* ---- executing ---- */
@@ -112,13 +112,13 @@ static bool execute(struct repetition *r, const struct outcome *earlier, bool ma
     if (interrupt_signal) return false;
     if (may_record && c->after.range_count == 0) {
         r->choices = new_record(c);
-        if (r->choices == NULL) return false;
+        if (r->choices == nullptr) return false;
     }
     struct job run = job_of_seed(c, seed, r->choices);
     r->tracing->trace.from = first_traced_step(r, earlier);
     run.trace = &r->tracing->trace;
     /* The recorder of the actions would die with a crash. */
-    if (r->choices != NULL && earlier->result.violation.is_found)
+    if (r->choices != nullptr && earlier->result.violation.is_found)
         scenario_record_attach(&r->actions, repetition_input(c, seed).title, &run);
     if (!job_run(&run, out)) return false;
     out->outcome.seed = seed;
@@ -150,7 +150,7 @@ static void mention_other_signature(const struct outcome *first, const struct ou
 
 static void show_worker_run(struct repetition *r, const struct outcome_origin *origin) {
     r->finding->description = origin->description;
-    if (r->tracing->ring != NULL) r->tracing->ring->count = 0;
+    if (r->tracing->ring != nullptr) r->tracing->ring->count = 0;
 }
 
 static bool explain_unrepeated(const struct repetition *r) {
@@ -196,7 +196,7 @@ static bool repeat_run(struct repetition *r, const struct outcome_origin *origin
         *outcome = again.outcome;
         r->finding->description = again.description;
         struct run_end fresh;
-        if (!passes_as_command(r, &fresh)) return r->choices == NULL || save_run(r, saving);
+        if (!passes_as_command(r, &fresh)) return r->choices == nullptr || save_run(r, saving);
         outcome_diverge(outcome, true, &again.outcome, false);
         outcome->divergence.second = fresh;
         return true;
@@ -256,7 +256,7 @@ bool repetition_run(struct repetition *r, const struct outcome *outcome,
     drop_records(r);
     if (out->outcome.divergence.is_found) diagnose_repetition(r, origin);
     describe_repetition(r, out);
-    r->finding = NULL;
+    r->finding = nullptr;
     return is_done;
 }
 
@@ -267,7 +267,7 @@ void repetition_free(struct repetition *r) { finding_table_free(&r->diagnosed); 
 /* A scenario may fail without a signature. Its statement then stands for one. */
 static struct run_end end_of(const struct job *job, const struct job_result *r) {
     struct run_end end = outcome_run_end(&r->outcome, r->has_failed);
-    if (job->scenario != NULL && r->has_failed && !r->has_died && r->play.outcome != PLAY_VIOLATED)
+    if (job->scenario != nullptr && r->has_failed && !r->has_died && r->play.outcome != PLAY_VIOLATED)
         snprintf(end.signature, sizeof end.signature, "%s/line-%u", scenario_outcome(r),
                  job->scenario->statements[r->play.statement].line);
     return end;
@@ -303,7 +303,7 @@ static void diagnose_scenario(const struct common_options *o, const struct diver
                                           .context = &(struct failed_scenario){o, report}};
     trial_process_diagnose(&subject, &nondeterminism);
     report->nondeterminism = &nondeterminism;
-    report->report_command = NULL;
+    report->report_command = nullptr;
     report->again = nondeterminism_again(&nondeterminism);
 }
 
@@ -317,7 +317,7 @@ void repetition_of_scenario(const struct common_options *o, struct tracing *trac
     report->again = command;
     report->report_command = repro_scenario_report(o, report);
     report->logs = failure->description.logs;
-    if (o->has_trace || tracing->ring == NULL) return;
+    if (o->has_trace || tracing->ring == nullptr) return;
 
     struct job one = *report->job;
     one.first = one.last = failure->seed;
@@ -383,7 +383,7 @@ void repetition_serve_trial(const struct common_options *o, struct trial_memory 
         return;
     }
     tracing_begin(&tracing, o);
-    struct job job = job_of_seed(&o->campaign, o->campaign.first, NULL);
+    struct job job = job_of_seed(&o->campaign, o->campaign.first, nullptr);
     job.trace = &tracing.trace;
     repetition_serve_job(&job, memory);
 }

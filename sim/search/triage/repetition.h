@@ -23,7 +23,7 @@ struct repetition {
 
     /* Private: the finding at hand, and the records of its last execution. */
     struct finding *finding;
-    struct choice_list *choices; /* NULL: there is none. */
+    struct choice_list *choices; /* nullptr: there is none. */
     struct scenario_record actions;
 };
 

@@ -121,7 +121,7 @@ char *repro_sampling(const struct campaign *c) {
 static void add_warm_up(const struct campaign *c, uint64_t seed, struct text *out) {
     struct cluster_config config;
     struct choices choices;
-    campaign_draw(c, seed, NULL, &config, &choices);
+    campaign_draw(c, seed, nullptr, &config, &choices);
     if (config.warm_up > 0) text_add(out, " --set warm-up=%u", config.warm_up);
 }
 
@@ -144,7 +144,7 @@ const char *repro_options(const struct campaign *campaign) {
     static char options[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(options, sizeof options);
     repro_add_options(campaign, &t);
-    return t.is_cut ? NULL : options + strspn(options, " ");
+    return t.is_cut ? nullptr : options + strspn(options, " ");
 }
 
 /* ---- file names ---- */
@@ -155,12 +155,12 @@ void repro_node_name(const struct node_impl *impl, struct text *out) {
     struct node_name parts;
     char without_model[NODE_NAME_SIZE];
     const char *name = impl->name;
-    if (node_model(impl) != NULL && node_name_parse(name, &parts)) {
+    if (node_model(impl) != nullptr && node_name_parse(name, &parts)) {
         parts.model[0] = 0;
         if (node_name_format(&parts, without_model)) name = without_model;
     }
     const char *directory_end = strrchr(name, '/');
-    if (directory_end != NULL) name = directory_end + 1;
+    if (directory_end != nullptr) name = directory_end + 1;
     if (strncmp(name, mutant, strlen(mutant)) == 0) name += strlen(mutant);
     size_t length = strcspn(name, "\""); /* A quoted path ends at its closing quote. */
     text_add_file_name(out, name, length < NAME_MAX_LENGTH ? length : NAME_MAX_LENGTH);
@@ -177,7 +177,7 @@ void repro_file_stem(const struct campaign *campaign, const struct outcome *outc
 /* ---- scenarios ---- */
 
 static void add_option(struct text *out, const char *name, const char *value) {
-    if (value == NULL) return;
+    if (value == nullptr) return;
     text_add(out, " --%s ", name);
     text_add_quoted(out, value);
 }
@@ -216,10 +216,10 @@ const char *repro_scenario_report(const struct common_options *o,
     static char command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
     repro_add_relaxations(o, &t);
-    if (t.length > 0 || o->campaign.after.range_count > 0) return NULL;
+    if (t.length > 0 || o->campaign.after.range_count > 0) return nullptr;
     text_add_quoted(&t, o->program);
     text_add(&t, " report ");
     add_scenario(o, report, &t);
     repro_add_checks(&o->campaign, &t);
-    return t.is_cut ? NULL : command;
+    return t.is_cut ? nullptr : command;
 }

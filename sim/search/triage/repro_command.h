@@ -22,7 +22,7 @@ void repro_command(const struct campaign *campaign, const char *program, uint64_
 /* Adds the command of the same campaign with only the rules that assume no design. */
 void repro_with_paper(const struct campaign *campaign, const char *program, struct text *out);
 
-/* Returns the options of that command other than the seed, or NULL if they are too long. The text is
+/* Returns the options of that command other than the seed, or nullptr if they are too long. The text is
  * valid until the next call. */
 const char *repro_options(const struct campaign *campaign);
 
@@ -40,7 +40,7 @@ char *repro_sampling(const struct campaign *campaign);
 /* Adds the command that replays the failed seed of a scenario after those seeds. */
 void repro_scenario(const struct common_options *o, const struct scenario_report *report,
                     const char *program, const struct seed_list *after, struct text *out);
-/* Returns the command that writes its HTML report, which is valid until the next call, or NULL if the
+/* Returns the command that writes its HTML report, which is valid until the next call, or nullptr if the
  * run depends on an option that `report` does not have. */
 const char *repro_scenario_report(const struct common_options *o,
                                   const struct scenario_report *report);

@@ -21,7 +21,7 @@ bool run_file_use_scenario(const struct common_options *o, const char *path,
                                  .enabled = o->campaign.enabled,
                                  .named = o->campaign.named,
                                  .workers = o->shrink_workers};
-    return impl != NULL;
+    return impl != nullptr;
 }
 
 /* Returns true if the run is replayed from its actions. Warns if another build saved it. */
@@ -66,7 +66,7 @@ static bool open_saved_run(struct run_file *file, const struct common_options *o
     struct saved_run_error error;
     if (!saved_run_load(path, a, &error)) return output_fail("%s", error.text);
     run->impl = node_of_saved_run(o, path, a->node);
-    if (run->impl == NULL) return false;
+    if (run->impl == nullptr) return false;
     run->reference = shrink_reference_for(run->impl);
     run->enabled = o->has_checks ? o->campaign.enabled : a->enabled;
     run->named = o->campaign.named | check_of_violation(a);
@@ -77,8 +77,8 @@ static bool open_saved_run(struct run_file *file, const struct common_options *o
         run->scenario = &file->scenario;
         run->seed = setup_seed(&file->scenario);
     } else if (a->is_bytes) {
-        const char *problem = run_file_draw_input(file, NULL, &run->config, &run->choices);
-        if (problem != NULL) return output_fail("%s:2:1: %s", path, problem);
+        const char *problem = run_file_draw_input(file, nullptr, &run->config, &run->choices);
+        if (problem != nullptr) return output_fail("%s:2:1: %s", path, problem);
     } else {
         choices_replay(&run->choices, a->choices.items, a->choices.count);
     }
@@ -103,7 +103,7 @@ bool run_file_export(const struct common_options *o, struct shrink_input run, st
     struct shrink_result recorded;
     run.is_recorded_only = run.is_verified = true;
     run.is_explained = o->is_explained;
-    bool is_saved = shrink_and_save(&run, o->export, &recorded) && recorded.text != NULL;
+    bool is_saved = shrink_and_save(&run, o->export, &recorded) && recorded.text != nullptr;
     if (is_saved && recorded.state->export_fault == EXPORT_FAULT_OF_NODE)
         output_remark("%s does not repeat the run, because the node is not deterministic",
                       o->export);

@@ -18,7 +18,7 @@ struct run_file {
 bool run_file_open(struct run_file *file, const struct common_options *o, const char *path);
 void run_file_close(struct run_file *file);
 
-/* Sets up the run of a fuzz input again, with a record or NULL. Returns NULL, or why it is invalid. */
+/* Sets up the run of a fuzz input again, with a record or nullptr. Returns nullptr, or why it is invalid. */
 const char *run_file_draw_input(const struct run_file *file, struct choice_list *record,
                                 struct cluster_config *config, struct choices *choices);
 

@@ -62,7 +62,7 @@ static struct shrink_input input_of(struct run_findings *s, const struct finding
 static void shrink(struct run_findings *s, const struct shrink_input *run, struct finding *f) {
     const double start = clock_seconds();
     finding_shrink(f, run, f->saved_run);
-    if (f->shrunk.failure != NULL && !f->shrunk.is_of_other_run)
+    if (f->shrunk.failure != nullptr && !f->shrunk.is_of_other_run)
         f->shrunk_circumstances = f->shrunk.failure->circumstances;
     count_time(s, TIME_SHRINKING, start);
 }
@@ -73,23 +73,23 @@ static void shrink_as_if_known(struct run_findings *s, struct finding *f) {
     const struct common_options *o = s->options;
     char signature[OUTCOME_SIGNATURE_MAX];
     outcome_signature(&f->outcome, signature);
-    if (o->format != OUTPUT_JSON && !o->is_verbose && o->known == NULL) return;
-    if (f->shrunk.failure == NULL || interrupt_signal || !pattern_is_about_safety(signature))
+    if (o->format != OUTPUT_JSON && !o->is_verbose && o->known == nullptr) return;
+    if (f->shrunk.failure == nullptr || interrupt_signal || !pattern_is_about_safety(signature))
         return;
     if (!f->shrunk.is_of_other_run && f->shrunk.state->work < CONDITIONS_BUDGET / 3) return;
     const double start = clock_seconds();
     struct shrink_input run = input_of(s, f);
     struct shrink_result own;
     run.budget = CONDITIONS_BUDGET;
-    if (shrink_and_save(&run, NULL, &own) && own.failure != NULL)
+    if (shrink_and_save(&run, nullptr, &own) && own.failure != nullptr)
         f->shrunk_circumstances = own.failure->circumstances;
     shrink_result_free(&own);
     count_time(s, TIME_SHRINKING, start);
 }
 
 void run_findings_write_report(struct run_findings *s, struct finding *f) {
-    if (f->saved_run == NULL || f->shrunk.state == NULL) return;
-    if (s->options->no_shrink && f->shrunk.failure == NULL) return;
+    if (f->saved_run == nullptr || f->shrunk.state == nullptr) return;
+    if (s->options->no_shrink && f->shrunk.failure == nullptr) return;
     const struct shrink_input run = input_of(s, f);
     const double start = clock_seconds();
     s->printer->write_report(f, &run, f->saved_run);
@@ -130,8 +130,8 @@ void run_findings_take(void *context, const struct campaign *c, const struct out
     outcome_signature(outcome, signature);
     repeat(s, outcome, of_worker, finding_table_has(&s->saved, signature) ? SAVE_NOTHING : SAVE_NOW,
            &f);
-    const bool is_new = f.saved_run != NULL && add_to_table(&s->saved, &f.outcome) != NULL;
-    if (f.saved_run != NULL) add_to_table(&s->saved, outcome);
+    const bool is_new = f.saved_run != nullptr && add_to_table(&s->saved, &f.outcome) != nullptr;
+    if (f.saved_run != nullptr) add_to_table(&s->saved, outcome);
     struct finding_row *first = finding_table_find(&s->saved, signature);
     if (is_new && finding_wants_scenario(&f) && s->saved.count <= SHRUNK_SIGNATURES_MAX) {
         struct shrink_input run = input_of(s, &f);
@@ -141,7 +141,7 @@ void run_findings_take(void *context, const struct campaign *c, const struct out
         run_findings_write_report(s, &f);
         shrink_as_if_known(s, &f);
         first->harm = f.outcome.result.violation.harm;
-    } else if (first != NULL) {
+    } else if (first != nullptr) {
         f.outcome.result.violation.harm = first->harm;
     }
     run_findings_show(s, &f);
@@ -156,7 +156,7 @@ bool run_findings_examine(struct run_findings *s, uint64_t seed, const struct ig
     static struct job_result result;
     s->of_seed.campaign.ignored = *ignored;
     const double start = clock_seconds();
-    const struct job run = job_of_seed(&s->of_seed.campaign, seed, NULL);
+    const struct job run = job_of_seed(&s->of_seed.campaign, seed, nullptr);
     const bool has_run = job_run(&run, &result);
     count_time(s, TIME_REPETITIONS, start);
     if (!has_run || !result.has_failed) return false;
@@ -181,7 +181,7 @@ void run_findings_seek_harm(struct run_findings *s, struct finding *f, bool keep
     run.keeps_options = keeps_options;
     shrink(s, &run, f);
     f->shrunk_circumstances = own;
-    if (f->shrunk.text != NULL) {
+    if (f->shrunk.text != nullptr) {
         shrink_result_free(&earlier);
         return;
     }
@@ -205,7 +205,7 @@ static void show_other_cause(struct run_findings *s, const struct known_entry *e
         verdict_add_other_cause(s->verdict, f->known, entry, &f->outcome, f->scenario);
 }
 
-/* Stops at the first run that has another cause, and returns its seed; otherwise NULL. Without `scenarios`, the other runs leave no files. Otherwise it
+/* Stops at the first run that has another cause, and returns its seed; otherwise nullptr. Without `scenarios`, the other runs leave no files. Otherwise it
  * gets the path of that run, or else of all. */
 static const uint64_t *shrink_known_runs(struct run_findings *s, const struct known_entry *entry,
                                          uint64_t work_max, struct text *scenarios) {
@@ -219,24 +219,24 @@ static const uint64_t *shrink_known_runs(struct run_findings *s, const struct kn
         const struct shrink_effort effort = {.budget = work_max < SHRINK_BUDGET ? work_max - work
                                                                                 : SHRINK_BUDGET};
         if (!run_findings_examine(s, entry->seeds[i], &ignored, effort, &f)) continue;
-        if (f.shrunk.state != NULL) work += f.shrunk.state->work;
+        if (f.shrunk.state != nullptr) work += f.shrunk.state->work;
         outcome_signature(&f.outcome, signature);
         const bool is_other = known_has_other_cause(
             f.known, entry, signature, &f.outcome.result.circumstances, &f.shrunk_circumstances);
         if (is_other) run_findings_seek_harm(s, &f, false);
-        if (is_other || scenarios != NULL) {
+        if (is_other || scenarios != nullptr) {
             run_findings_save(s, &f);
             run_findings_write_report(s, &f);
         }
         if (is_other) show_other_cause(s, entry, &f);
-        if (scenarios != NULL && f.scenario != NULL) {
+        if (scenarios != nullptr && f.scenario != nullptr) {
             if (is_other) *scenarios = text_begin(scenarios->out, scenarios->size);
             text_add(scenarios, " %s", f.scenario);
         }
         finding_free(&f);
         if (is_other) return &entry->seeds[i];
     }
-    return NULL;
+    return nullptr;
 }
 
 void run_findings_investigate(void *context, const struct known_entry *entry, struct text *advice) {
@@ -244,7 +244,7 @@ void run_findings_investigate(void *context, const struct known_entry *entry, st
     char paths[OUTPUT_COMMAND_MAX];
     struct text scenarios = text_begin(paths, sizeof paths);
     const uint64_t *other = shrink_known_runs(s, entry, 4 * (uint64_t)SHRINK_BUDGET, &scenarios);
-    if (other != NULL) text_add(advice, "Seed %" PRIu64 " has another cause: see%s", *other, paths);
+    if (other != nullptr) text_add(advice, "Seed %" PRIu64 " has another cause: see%s", *other, paths);
     else if (scenarios.length > 0)
         text_add(advice, "Compare these shrunk runs with the known bug:%s", paths);
     else known_policy_advise(s->options->program, &s->options->campaign, entry, advice);
@@ -260,7 +260,7 @@ void run_findings_test_conditions(struct run_findings *s) {
         if (entry->count == 0 || !known_needs_shrinking(entry) || entry->is_excessive ||
             known_rate_is_surprising(entry))
             continue;
-        if (!o->no_shrink) shrink_known_runs(s, entry, CONDITIONS_BUDGET, NULL);
+        if (!o->no_shrink) shrink_known_runs(s, entry, CONDITIONS_BUDGET, nullptr);
         else
             text_add(&untested, "%s line %u (seed %" PRIu64 ")", untested.length > 0 ? "," : "",
                      entry->line, entry->seeds[0]);

@@ -26,7 +26,7 @@ struct choice_list *run_record_new(uint32_t nodes, uint32_t steps) {
         ((size_t)steps + LIVENESS_STEPS) * (STEP_CHOICES + NODE_CHOICES * (size_t)nodes);
     if (capacity > most) capacity = most;
     struct choice_list *record = shared_memory_new(size_of(capacity));
-    if (record == NULL) return NULL;
+    if (record == nullptr) return nullptr;
     record->items = (struct choice *)(record + 1);
     record->capacity = capacity;
     real_inputs_keep_list(true);
@@ -34,7 +34,7 @@ struct choice_list *run_record_new(uint32_t nodes, uint32_t steps) {
 }
 
 void run_record_free(struct choice_list *record) {
-    if (record == NULL) return;
+    if (record == nullptr) return;
     shared_memory_free(record, size_of(record->capacity));
     real_inputs_keep_list(false);
 }
@@ -62,11 +62,11 @@ static void write_actions(struct observer *observer, const struct cluster *c,
     struct scenario_record *a = (struct scenario_record *)observer;
     if (!result->violation.is_found) return;
     recorder_end(&a->recorder, c, (int)result->violation.check);
-    const bool has_liveness = scenario_find(&a->scenario, FORM_LIVENESS) != NULL;
+    const bool has_liveness = scenario_find(&a->scenario, FORM_LIVENESS) != nullptr;
     if (a->scenario.has_failed || (a->is_cut && !has_liveness)) return;
     a->shared->is_doubtful = has_liveness || recorder_ends_in_crash(c);
     FILE *out = fmemopen(a->shared->text, sizeof a->shared->text - 1, "w");
-    if (out == NULL) return;
+    if (out == nullptr) return;
     scenario_print(&a->scenario, out);
     bool is_written = !ferror(out);
     a->shared->is_complete = fclose(out) == 0 && is_written;
@@ -74,7 +74,7 @@ static void write_actions(struct observer *observer, const struct cluster *c,
 
 void scenario_record_attach(struct scenario_record *a, const char *title, struct job *run) {
     a->shared = shared_memory_new(sizeof *a->shared);
-    if (a->shared == NULL) return;
+    if (a->shared == nullptr) return;
     recorder_begin(&a->recorder, &a->scenario, title, run->impl->name, &run->config);
     check_list_add(&a->scenario, run->enabled);
     a->observer = (struct observer){.observe = observe};
@@ -101,27 +101,27 @@ static bool reproduces(const char *text, const struct campaign *c, const struct 
 
 const char *scenario_record_text(const struct scenario_record *a, const struct campaign *c,
                                  const struct outcome *outcome) {
-    if (a->shared == NULL || !a->shared->is_complete) return NULL;
+    if (a->shared == nullptr || !a->shared->is_complete) return nullptr;
     return !a->shared->is_doubtful || reproduces(a->shared->text, c, outcome) ? a->shared->text
-                                                                              : NULL;
+                                                                              : nullptr;
 }
 
 void scenario_record_free(struct scenario_record *a) {
-    if (a->shared == NULL) return;
+    if (a->shared == nullptr) return;
     scenario_free(&a->scenario);
     shared_memory_free(a->shared, sizeof *a->shared);
-    a->shared = NULL;
+    a->shared = nullptr;
 }
 
-/* Returns the run as a scenario, from which other builds replay it. Returns NULL if it is too long,
+/* Returns the run as a scenario, from which other builds replay it. Returns nullptr if it is too long,
  * or has no end to which its actions could lead. */
 static char *record_actions(struct shrink_input run, const struct outcome *outcome) {
     struct shrink_result recorded;
-    if (outcome->kind == OUTCOME_HUNG) return NULL;
+    if (outcome->kind == OUTCOME_HUNG) return nullptr;
     run.is_recorded_only = run.is_for_saved_run = true;
     shrink_input_expect(&run, outcome);
-    shrink_and_save(&run, NULL, &recorded);
-    char *text = recorded.text != NULL ? strdup(recorded.text) : NULL;
+    shrink_and_save(&run, nullptr, &recorded);
+    char *text = recorded.text != nullptr ? strdup(recorded.text) : nullptr;
     shrink_result_free(&recorded);
     return text;
 }
@@ -138,7 +138,7 @@ bool run_record_describe(const struct choice_list *record, const char *actions,
                               .digest = outcome->result.digest};
     if (record->count > record->capacity)
         return output_fail("cannot save the run: too many choices");
-    out->actions = actions != NULL ? strdup(actions) : record_actions(*run, outcome);
+    out->actions = actions != nullptr ? strdup(actions) : record_actions(*run, outcome);
     out->inputs = real_inputs_list();
     struct outcome_text text = outcome_describe(outcome);
     snprintf(out->build, sizeof out->build, "%s", node_build_id(run->impl));

@@ -7,9 +7,9 @@
 #include "search/shrink/shrink_driver.h"
 
 /* Returns an empty list in shared memory, so that it survives the process of the run, with room for
- * any run of that size. Returns NULL, with os_error set, on failure. */
+ * any run of that size. Returns nullptr, with os_error set, on failure. */
 struct choice_list *run_record_new(uint32_t nodes, uint32_t steps);
-/* Does nothing if `record` is NULL. */
+/* Does nothing if `record` is nullptr. */
 void run_record_free(struct choice_list *record);
 
 /* The actions of a run, from the execution that also records its choices. An empty one is all zeros. */
@@ -18,18 +18,18 @@ struct scenario_record {
     struct recorder recorder;
     bool is_cut; /* The recorder has not seen the end of the liveness phase. */
     struct scenario scenario;
-    struct recorded_text *shared; /* NULL: the record is empty. */
+    struct recorded_text *shared; /* nullptr: the record is empty. */
 };
 /* Makes the record an observer of the run. It stays empty if there is no memory. */
 void scenario_record_attach(struct scenario_record *a, const char *title, struct job *run);
-/* Returns the scenario of that run, which has ended in the finding, or NULL if it takes a search to
+/* Returns the scenario of that run, which has ended in the finding, or nullptr if it takes a search to
  * find one (recording.c). It may replay the scenario once. */
 const char *scenario_record_text(const struct scenario_record *a, const struct campaign *c,
                                  const struct outcome *outcome);
 /* Leaves it empty. */
 void scenario_record_free(struct scenario_record *a);
 
-/* Fills a saved run, which borrows the record. If `actions` is NULL, they are taken from `run`, which
+/* Fills a saved run, which borrows the record. If `actions` is nullptr, they are taken from `run`, which
  * is the same run without a record. The caller frees out->actions. Returns false, after printing why,
  * if the record is incomplete. */
 bool run_record_describe(const struct choice_list *record, const char *actions,

@@ -9,10 +9,10 @@ struct job scenario_harm_job(const struct job *job, uint64_t seed) {
     past.is_unforked = past.finds_leaks = past.is_repeated = past.screens_stalls = false;
     past.verdict = JOB_PASSED;
     past.first = past.last = seed;
-    past.trace = NULL;
-    past.observer = NULL;
-    past.machines = NULL;
-    past.conclude = NULL;
+    past.trace = nullptr;
+    past.observer = nullptr;
+    past.machines = nullptr;
+    past.conclude = nullptr;
     return past;
 }
 

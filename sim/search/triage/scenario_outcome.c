@@ -8,7 +8,7 @@ const char *scenario_outcome(const struct job_result *r) {
                                         [PLAY_UNMET] = "unmet",
                                         [PLAY_IMPOSSIBLE] = "impossible",
                                         [PLAY_UNDECIDED] = "undecided"};
-    if (r == NULL) return "held";
+    if (r == nullptr) return "held";
     if (!r->has_died && r->play.outcome == PLAY_VIOLATED)
         return violation_verdict(&r->play.violation);
     return r->has_died ? outcome_kind_name(r->outcome.kind) : names[r->play.outcome];
@@ -37,7 +37,7 @@ static void explain_violation(const struct play_result *play, struct text *out) 
     const char *section = finding_section(&play->violation);
     text_add(out, "%s %s", violation_verdict(&play->violation),
              check_table[play->violation.check].name);
-    if (section != NULL) text_add(out, " (%s)", section);
+    if (section != nullptr) text_add(out, " (%s)", section);
     text_add(out, ": %s", play->text);
 }
 
@@ -68,6 +68,6 @@ static void explain_run(const struct scenario_report *report, struct text *out) 
 
 void scenario_explain(const struct scenario_report *report, struct text *out) {
     explain_run(report, out);
-    if (report->nondeterminism != NULL)
+    if (report->nondeterminism != nullptr)
         nondeterminism_add_other_run(out, &report->nondeterminism->divergence);
 }

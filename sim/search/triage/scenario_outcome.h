@@ -11,16 +11,16 @@ struct scenario_report {
     const char *path;
     const struct job *job;
     const struct batch_result *result;
-    const struct verdict *verdict; /* It has the claims of a pass; may be NULL. */
-    const char *again;             /* The command that reproduces a failure; NULL: none does. */
-    const struct nondeterminism *nondeterminism; /* The repetition differed; NULL: it did not. */
-    const struct trace_ring *trace; /* The last actions before the failure; NULL: none. */
+    const struct verdict *verdict; /* It has the claims of a pass; may be nullptr. */
+    const char *again;             /* The command that reproduces a failure; nullptr: none does. */
+    const struct nondeterminism *nondeterminism; /* The repetition differed; nullptr: it did not. */
+    const struct trace_ring *trace; /* The last actions before the failure; nullptr: none. */
     const char *program;            /* The name of the program, as it was typed. */
-    const char *report_command;     /* The command that writes its HTML report; NULL: none does. */
-    /* The violation of a traced run, whose evidence has its packets; NULL: that of the result. */
+    const char *report_command;     /* The command that writes its HTML report; nullptr: none does. */
+    /* The violation of a traced run, whose evidence has its packets; nullptr: that of the result. */
     const struct violation *traced;
-    const char *log_lines;   /* As in struct description; may be NULL. */
-    const char *logs;        /* The logs that explain its violation; NULL: none. */
+    const char *log_lines;   /* As in struct description; may be nullptr. */
+    const char *logs;        /* The logs that explain its violation; nullptr: none. */
     uint64_t campaign_seeds; /* These two are those of a kept test (kept_search.h). */
     const char *missed_case;
     bool is_verbose; /* The text includes the last actions and the node states, or what has held. */

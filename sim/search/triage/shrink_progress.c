@@ -55,7 +55,7 @@ static void show_progress(struct watch *w, const struct shrink_result *r) {
 static void on_progress(void *context, const struct shrink_result *r) {
     struct watch *w = context;
     if (progress_line_is_due(&w->line)) show_progress(w, r);
-    if (w->path == NULL || r->version == w->saved_version || r->seconds <= w->saved_at + 1) return;
+    if (w->path == nullptr || r->version == w->saved_version || r->seconds <= w->saved_at + 1) return;
     w->saved_version = r->version;
     w->saved_at = r->seconds;
     if (!store_is_stream(w->path)) save_text(w, r);
@@ -66,16 +66,16 @@ static void print_problem(const struct shrink_input *input, const struct shrink_
     if (input->is_unshrunk && !r->has_died) return;
     if (r->has_died) /* The best text so far remains valid. */
         output_remark("the shrinker crashed: %s", assertion[0] != 0 ? assertion : "unknown cause");
-    else if (r->text == NULL && r->is_interrupted && !interrupt_is_external())
+    else if (r->text == nullptr && r->is_interrupted && !interrupt_is_external())
         output_remark("the run was not written as a scenario, because of the time limit");
-    else if (r->text == NULL && r->is_interrupted)
+    else if (r->text == nullptr && r->is_interrupted)
         output_remark("shrinking was interrupted before it had a scenario");
-    else if (r->text == NULL && r->is_late)
+    else if (r->text == nullptr && r->is_late)
         output_remark("cannot shrink the run: its replay exceeded the time limit");
-    else if (r->text == NULL && r->state->is_too_long)
+    else if (r->text == nullptr && r->state->is_too_long)
         output_remark("cannot write the run as a scenario: it would have more than %d MiB",
                       SHRINK_TEXT_MAX >> 20);
-    else if (r->text == NULL && r->state->has_failure && !r->is_cut_short)
+    else if (r->text == nullptr && r->state->has_failure && !r->is_cut_short)
         output_remark(
             "cannot shrink the run: its actions do not reproduce the failure as a scenario; "
             "unless 'raftsim run --check-determinism' blames the node, that is an internal error "
@@ -93,7 +93,7 @@ bool shrink_and_save(const struct shrink_input *input, const char *path,
         return false;
     }
     print_problem(input, out);
-    return out->text == NULL || path == NULL || save_text(&w, out);
+    return out->text == nullptr || path == nullptr || save_text(&w, out);
 }
 
 void shrink_add_command(struct text *t, const char *program, const char *from, const char *to) {
@@ -106,7 +106,7 @@ void shrink_add_command(struct text *t, const char *program, const char *from, c
 }
 
 void shrink_add_known(struct text *t, const struct known_list *known) {
-    if (known == NULL || known->path == NULL) return;
+    if (known == nullptr || known->path == nullptr) return;
     text_add(t, " --known ");
     text_add_quoted(t, known->path);
 }

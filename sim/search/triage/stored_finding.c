@@ -15,7 +15,7 @@
 static bool is_of_entry(const struct stored_finding *f) {
     char signature[OUTCOME_SIGNATURE_MAX];
     outcome_signature(&f->outcome, signature);
-    return f->entry != NULL && known_accepts(f->entry, signature, &f->outcome.result.circumstances);
+    return f->entry != nullptr && known_accepts(f->entry, signature, &f->outcome.result.circumstances);
 }
 
 static bool play(struct stored_finding *f, const struct job *job) {
@@ -25,13 +25,13 @@ static bool play(struct stored_finding *f, const struct job *job) {
     f->is_ruled_out = result.play.broken != 0;
     f->has_failed = result.has_finding;
     f->outcome = result.outcome;
-    if (f->entry == NULL && scenario_harm_add(job, &result)) f->outcome = result.outcome;
+    if (f->entry == nullptr && scenario_harm_add(job, &result)) f->outcome = result.outcome;
     return true;
 }
 
 /* Any other failure that screening shows is a new finding only at the full limit. */
 static bool play_to_verdict(struct stored_finding *f, struct job job) {
-    job.screens_stalls = f->trusts_entry && scenario_find(f->scenario, FORM_LIVENESS) != NULL;
+    job.screens_stalls = f->trusts_entry && scenario_find(f->scenario, FORM_LIVENESS) != nullptr;
     if (!play(f, &job)) return false;
     if (!job.screens_stalls || !f->has_failed || f->result->has_died || is_of_entry(f)) return true;
     job.screens_stalls = false;
@@ -48,7 +48,7 @@ static const struct outcome *replay_once(void *context) {
     struct replay *r = context;
     struct stored_finding *f = r->stored;
     r->is_done = play_to_verdict(f, *r->job);
-    return r->is_done && f->has_failed && !is_of_entry(f) ? &f->outcome : NULL;
+    return r->is_done && f->has_failed && !is_of_entry(f) ? &f->outcome : nullptr;
 }
 
 static bool ignore_in_scenario(void *context, const struct known_entry *entry) {
@@ -63,11 +63,11 @@ bool stored_finding_replay(struct stored_finding *f, const struct common_options
     job.enabled = o->campaign.enabled;
     job.named = o->campaign.named;
     job.hang_seconds = o->campaign.hang_seconds;
-    if (f->tracing != NULL) job.trace = &f->tracing->trace;
+    if (f->tracing != nullptr) job.trace = &f->tracing->trace;
     struct replay replay = {.stored = f, .job = &job};
     harmless_loop_run(
         &(struct harmless_loop){.known = f->known,
-                                .ignored = f->ignored != NULL ? f->ignored : &(struct ignored){0},
+                                .ignored = f->ignored != nullptr ? f->ignored : &(struct ignored){0},
                                 .run = replay_once,
                                 .on_ignored = ignore_in_scenario,
                                 .context = &replay});
@@ -80,7 +80,7 @@ void stored_finding_add_command(const struct common_options *o, const char *path
     text_add_quoted(out, o->program);
     text_add(out, " replay ");
     text_add_quoted(out, path);
-    if (impl != NULL) repro_add_node(impl, out);
+    if (impl != nullptr) repro_add_node(impl, out);
     else program_add_option(out);
     text_add(out, " --expect pass");
     repro_add_checks(&o->campaign, out);
@@ -112,17 +112,17 @@ void stored_finding_report(const struct stored_finding *stored, const struct com
     if (store_scenario(path, text, &error)) {
         struct text again = text_begin(command, sizeof command);
         stored_finding_add_command(o, path, stored->impl, &again);
-        finding_set(&f.again, again.is_cut ? NULL : command);
+        finding_set(&f.again, again.is_cut ? nullptr : command);
         finding_set(&f.scenario, path);
     } else {
         verdict_add(v, EXIT_INTERNAL, "output", "--out: %s", error.text);
     }
-    if (f.scenario != NULL && finding_wants_scenario(&f)) {
+    if (f.scenario != nullptr && finding_wants_scenario(&f)) {
         finding_shrink(&f, &run, path);
         if (!o->no_shrink) printer->write_report(&f, &run, path);
     }
     verdict_add_outcome(v, &f.outcome);
-    printer->show(&f, NULL);
+    printer->show(&f, nullptr);
     finding_free(&f);
     free(text);
 }

@@ -15,7 +15,7 @@ struct stored_finding {
     const struct node_impl *impl;
     const struct known_list *known;
     bool trusts_entry; /* A stall that `entry` accepts is only screened (run.h). */
-    /* These may be NULL. */
+    /* These may be nullptr. */
     const struct known_entry *entry; /* Its findings end the replay, even if they are harmless. */
     struct ignored *ignored;         /* Also gets the harmless findings. */
     struct tracing *tracing;         /* Keeps the last actions of the last run. */
@@ -34,7 +34,7 @@ bool stored_finding_replay(struct stored_finding *f, const struct common_options
 void stored_finding_report(const struct stored_finding *f, const struct common_options *o,
                            const char *stem, const char *origin,
                            const struct finding_printer *printer, struct verdict *v);
-/* Adds the command that replays the file in the same way: on that node or, if it is NULL, on the one
+/* Adds the command that replays the file in the same way: on that node or, if it is nullptr, on the one
  * that the file names. */
 void stored_finding_add_command(const struct common_options *o, const char *path,
                                 const struct node_impl *impl, struct text *out);

@@ -15,7 +15,7 @@ static enum trace_format format_of(const struct common_options *o) {
 
 static struct trace_ring *make_ring(uint32_t capacity) {
     struct trace_ring *ring = shared_memory_new(trace_ring_size(capacity));
-    if (ring != NULL) ring->capacity = capacity;
+    if (ring != nullptr) ring->capacity = capacity;
     return ring;
 }
 
@@ -23,7 +23,7 @@ static struct trace_ring *make_ring(uint32_t capacity) {
 static FILE *open_stdout(void) {
     fflush(stdout);
     int fd = dup(STDOUT_FILENO);
-    return fd < 0 ? NULL : fdopen(fd, "w");
+    return fd < 0 ? nullptr : fdopen(fd, "w");
 }
 
 void tracing_begin(struct tracing *t, const struct common_options *o) {
@@ -43,12 +43,12 @@ void tracing_begin(struct tracing *t, const struct common_options *o) {
 }
 
 void tracing_end(struct tracing *t, const struct common_options *o) {
-    if (t->trace.out != NULL) fclose(t->trace.out);
-    t->trace.out = NULL;
-    if (o->has_trace && t->ring != NULL) trace_ring_print(t->ring, stdout);
+    if (t->trace.out != nullptr) fclose(t->trace.out);
+    t->trace.out = nullptr;
+    if (o->has_trace && t->ring != nullptr) trace_ring_print(t->ring, stdout);
 }
 
 const struct trace_ring *tracing_of_finding(const struct tracing *t,
                                             const struct common_options *o) {
-    return o->has_trace ? NULL : t->ring;
+    return o->has_trace ? nullptr : t->ring;
 }

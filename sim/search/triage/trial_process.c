@@ -20,8 +20,8 @@ static const char variable[] = "RAFTSIM_TRIAL_FILE";
 
 static struct trial_memory *map_memory(int file) {
     void *memory =
-        mmap(NULL, sizeof(struct trial_memory), PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
-    return memory != MAP_FAILED ? memory : NULL;
+        mmap(nullptr, sizeof(struct trial_memory), PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+    return memory != MAP_FAILED ? memory : nullptr;
 }
 
 /* ---- in the parent ---- */
@@ -43,7 +43,7 @@ static void wait_for_trial(struct trials *trials, struct subprocess *child, doub
     while (subprocess_poll(child) == SUBPROCESS_RUNNING) {
         if (progress_line_is_due(&trials->line))
             progress_line_show(&trials->line, "%s nondeterminism: trial %u, at most %.0f s left",
-                               trials->subject->divergence != NULL ? "diagnosing" : "ruling out",
+                               trials->subject->divergence != nullptr ? "diagnosing" : "ruling out",
                                trials->count, deadline - clock_seconds());
         if (interrupt_signal || clock_seconds() > deadline) subprocess_kill(child);
         else subprocess_backoff(&pause_us);
@@ -65,7 +65,7 @@ static bool run_trial(void *context, const struct trial_request *request,
 
     struct subprocess child;
     const struct subprocess_program shell = {.arguments =
-                                                 (const char *[]){"/bin/sh", "-c", command, NULL},
+                                                 (const char *[]){"/bin/sh", "-c", command, nullptr},
                                              .variable = variable,
                                              .value = file,
                                              .prepare = inherit_file,
@@ -73,7 +73,7 @@ static bool run_trial(void *context, const struct trial_request *request,
     memory->is_done = memory->watch.has_difference = false;
     memory->result = (struct trial_result){0};
     memory->watch.is_repeat = trials->count++ > 0;
-    if (!subprocess_start_program(&child, shell, NULL)) return false;
+    if (!subprocess_start_program(&child, shell, nullptr)) return false;
     wait_for_trial(trials, &child, request->deadline);
     *out = memory->result;
     if (memory->watch.has_difference) /* The start of the nodes counts as the first step. */
@@ -92,12 +92,12 @@ static bool open_trials(struct trials *t, const struct trial_subject *subject) {
     *t = (struct trials){.subject = subject, .file = memfd_create("trial", MFD_CLOEXEC)};
     if (t->file >= 0 && ftruncate(t->file, sizeof *t->memory) == 0) t->memory = map_memory(t->file);
     progress_line_begin(&t->line);
-    return t->memory != NULL;
+    return t->memory != nullptr;
 }
 
 static void close_trials(struct trials *t) {
     progress_line_clear(&t->line);
-    if (t->memory != NULL) munmap(t->memory, sizeof *t->memory);
+    if (t->memory != nullptr) munmap(t->memory, sizeof *t->memory);
     if (t->file >= 0) close(t->file);
 }
 
@@ -148,10 +148,10 @@ struct trial_memory *trial_process_memory(void) {
     const char *value = getenv(variable);
     uint64_t file;
     struct stat status;
-    if (value == NULL || parse_number(value, INT_MAX, &file) == NULL) return NULL;
+    if (value == nullptr || parse_number(value, INT_MAX, &file) == nullptr) return nullptr;
     unsetenv(variable); /* The node must see the environment of a user's command. */
     if (fstat((int)file, &status) != 0 || status.st_size != sizeof(struct trial_memory))
-        return NULL;
+        return nullptr;
     struct trial_memory *memory = map_memory((int)file);
     close((int)file);
     return memory;

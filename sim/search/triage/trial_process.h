@@ -42,7 +42,7 @@ struct trial_memory {
         watch; /* The first trial records its digests, and the others compare theirs. */
 };
 
-/* Returns NULL unless this process is a trial. Call it once. */
+/* Returns nullptr unless this process is a trial. Call it once. */
 struct trial_memory *trial_process_memory(void);
 
 #endif

@@ -21,7 +21,7 @@ static void show_text(const struct step_measure *m) {
 }
 
 static void show_json(const struct step_measure *m) {
-    struct json_writer w = json_begin_line(stdout, NULL);
+    struct json_writer w = json_begin_line(stdout, nullptr);
     json_put_uint(&w, "nodes", m->nodes);
     json_put_double(&w, "pending_mean", m->pending_mean_x100 / 100.0, 2);
     json_put_double(&w, "queue_ns", m->queue_ns, 2);
@@ -48,7 +48,7 @@ static void show_memory(const struct node_impl *impl, const struct step_measure 
                impl->size, copy_ns, m->bytes, checks_size(), (double)usage.ru_maxrss / 1024);
         return;
     }
-    struct json_writer w = json_begin_line(stdout, NULL);
+    struct json_writer w = json_begin_line(stdout, nullptr);
     json_put_uint(&w, "bytes_per_node", impl->size);
     json_put_double(&w, "copy_ns", copy_ns, 1);
     json_put_uint(&w, "bytes_per_cluster", m->bytes);
@@ -72,7 +72,7 @@ static void show_checkpoint(const struct checkpoint_measure *m, enum output_form
         show_cost_text("checks", &m->checks);
         putchar('\n');
     } else {
-        struct json_writer w = json_begin_line(stdout, NULL);
+        struct json_writer w = json_begin_line(stdout, nullptr);
         json_put_uint(&w, "checkpoint_nodes", m->nodes);
         json_put_double(&w, "cluster_bytes", m->cluster.bytes, 0);
         json_put_double(&w, "cluster_save_us", m->cluster.save_us, 2);
@@ -107,7 +107,7 @@ static enum exit_code measure_and_show(const struct options *o) {
         verdict_add_step_measure(&v, &m);
     }
     struct checkpoint_measure checkpoints[2];
-    uint32_t checkpoint_count = impl->save != NULL ? 2 : 0;
+    uint32_t checkpoint_count = impl->save != nullptr ? 2 : 0;
     for (uint32_t i = 0; i < checkpoint_count; i++)
         checkpoint_measure(&s, 3 + 2 * i, o->quick, &checkpoints[i]);
     simulator_free(&s);

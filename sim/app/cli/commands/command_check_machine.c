@@ -15,9 +15,9 @@ enum { TESTS_MAX = 16 };
 
 struct test_outcome {
     const struct machine_test *test;
-    const char *missing; /* Why it was skipped; NULL: it was run. */
+    const char *missing; /* Why it was skipped; nullptr: it was run. */
     struct machine_test_result result;
-    const char *same_as; /* The first earlier test that failed for the same cause, or NULL. */
+    const char *same_as; /* The first earlier test that failed for the same cause, or nullptr. */
 };
 
 static void print_json(const struct test_outcome *t) {
@@ -25,28 +25,28 @@ static void print_json(const struct test_outcome *t) {
     struct json_writer w = json_begin_line(stdout, "machine-test");
     json_put_string(&w, "shows", t->test->description);
     json_put_string(&w, "answer",
-                    t->missing != NULL ? "not supported"
+                    t->missing != nullptr ? "not supported"
                     : has_failed       ? "failed"
                                        : "held");
     json_put_string(&w, "needs", t->missing);
-    json_put_string(&w, "reason", has_failed ? t->result.text : NULL);
-    json_put_string(&w, "cause", has_failed ? t->result.cause : NULL);
+    json_put_string(&w, "reason", has_failed ? t->result.text : nullptr);
+    json_put_string(&w, "cause", has_failed ? t->result.cause : nullptr);
     json_put_string(&w, "same_as", t->same_as);
     json_end_line(&w);
 }
 
 static void print_text(const struct test_outcome *t) {
     bool has_failed = t->result.has_failed;
-    enum output_style style = t->missing != NULL ? STYLE_PLAIN
+    enum output_style style = t->missing != nullptr ? STYLE_PLAIN
                               : has_failed       ? STYLE_BAD
                                                  : STYLE_GOOD;
-    const char *word = t->missing != NULL ? "skip" : has_failed ? "FAIL" : "ok";
+    const char *word = t->missing != nullptr ? "skip" : has_failed ? "FAIL" : "ok";
     printf("%s%-4s%s  %s", output_style(stdout, style), word, output_style(stdout, STYLE_PLAIN),
            t->test->description);
-    if (t->missing != NULL) printf(": needs %s", t->missing);
-    if (t->same_as != NULL) printf(": same cause as above");
+    if (t->missing != nullptr) printf(": needs %s", t->missing);
+    if (t->same_as != nullptr) printf(": same cause as above");
     putchar('\n');
-    if (has_failed && t->same_as == NULL) output_line(stdout, "      ", t->result.text);
+    if (has_failed && t->same_as == nullptr) output_line(stdout, "      ", t->result.text);
 }
 
 static void print_next(const struct options *o) {
@@ -55,7 +55,7 @@ static void print_next(const struct options *o) {
     text_add_quoted(&t, o->common.program);
     text_add(&t, " run --machine ");
     text_add_quoted(&t, o->file);
-    if (o->common.model != NULL) {
+    if (o->common.model != nullptr) {
         text_add(&t, " --model ");
         text_add_quoted(&t, o->common.model);
     }
@@ -65,7 +65,7 @@ static void print_next(const struct options *o) {
 static const char *find_same(const struct test_outcome *first, const struct test_outcome *t) {
     for (; first < t && t->result.has_failed; first++)
         if (strcmp(first->result.cause, t->result.cause) == 0) return first->test->description;
-    return NULL;
+    return nullptr;
 }
 
 enum exit_code command_check_machine(const struct options *o) {
@@ -74,19 +74,19 @@ enum exit_code command_check_machine(const struct options *o) {
     struct verdict v = {0};
     double start = clock_seconds();
     const struct machine_impl *impl = machine_open(o->file, &error);
-    if (impl == NULL) {
+    if (impl == nullptr) {
         fprintf(stderr, "raftsim: machine '%s': %s\n", o->file, error.text);
         return EXIT_USAGE;
     }
     const struct machine_impl *model =
-        o->common.model != NULL ? machine_open_model(o->common.model, &error) : NULL;
+        o->common.model != nullptr ? machine_open_model(o->common.model, &error) : nullptr;
     interrupt_catch();
     assert(machine_suite_count <= TESTS_MAX);
     for (struct test_outcome *t = outcomes; t < outcomes + machine_suite_count; t++) {
         t->test = &machine_suite[t - outcomes];
         t->missing = machine_test_missing(t->test, impl, model);
         fflush(stdout);
-        if (t->missing == NULL && !machine_test_run(t->test, impl, model, &t->result)) {
+        if (t->missing == nullptr && !machine_test_run(t->test, impl, model, &t->result)) {
             verdict_add_abort(&v, "run the conformance test");
             break;
         }

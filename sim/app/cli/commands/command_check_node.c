@@ -52,7 +52,7 @@ enum exit_code command_check_node(const struct options *o) {
     struct node_problem problem;
     if (!check_options(o)) return EXIT_USAGE;
     const struct node_impl *impl = node_open_argument(o->file, &problem);
-    if (impl == NULL) {
+    if (impl == nullptr) {
         fprintf(stderr, "raftsim: node '%s': %s\n", o->file, problem.text);
         return EXIT_USAGE;
     }

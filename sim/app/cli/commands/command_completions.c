@@ -5,7 +5,7 @@
 #include "commands.h"
 
 enum exit_code command_completions(const struct options *o) {
-    const char *shell = o->file != NULL ? o->file : "";
+    const char *shell = o->file != nullptr ? o->file : "";
     if (strcmp(shell, "bash") == 0) completion_bash(stdout);
     else if (strcmp(shell, "zsh") == 0) completion_zsh(stdout);
     else if (strcmp(shell, "fish") == 0) completion_fish(stdout);

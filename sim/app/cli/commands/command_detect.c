@@ -17,14 +17,14 @@ static bool add_rows(const struct options *o, const struct mutant *mutant,
                      struct detect_experiment *rows, uint32_t *count) {
     for (uint32_t method = 0; method < METHOD_COUNT; method++) {
         if (!(o->methods >> method & 1)) continue;
-        if (method == METHOD_EXPLORE && mutant->stepped_name == NULL) continue;
+        if (method == METHOD_EXPLORE && mutant->stepped_name == nullptr) continue;
         bool prefers_hosted = method != METHOD_EXPLORE && !o->is_node_h;
         bool is_hosted =
-            mutant->stepped_name == NULL || (prefers_hosted && mutant->hosted_name != NULL);
+            mutant->stepped_name == nullptr || (prefers_hosted && mutant->hosted_name != nullptr);
         struct node_problem problem;
         const struct node_impl *impl =
             mutant_open(is_hosted ? mutant->hosted_name : mutant->stepped_name, &problem);
-        if (impl == NULL) return output_fail("%s", problem.text);
+        if (impl == nullptr) return output_fail("%s", problem.text);
         struct detect_experiment *row = &rows[(*count)++];
         *row = (struct detect_experiment){.mutant = mutant,
                                           .is_hosted = is_hosted,
@@ -67,8 +67,8 @@ static uint32_t shrink_run(const struct campaign *c, const struct detect_sample 
                                .enabled = c->enabled,
                                .budget = SHRINK_BUDGET,
                                .workers = c->workers};
-    campaign_draw(c, s->seed, NULL, &run.config, &run.choices);
-    bool is_shrunk = shrink_and_save(&run, NULL, &reduced) && reduced.text != NULL;
+    campaign_draw(c, s->seed, nullptr, &run.config, &run.choices);
+    bool is_shrunk = shrink_and_save(&run, nullptr, &reduced) && reduced.text != nullptr;
     uint32_t statements = is_shrunk ? (uint32_t)reduced.state->length : 0;
     if (reduced.is_cut_short && !reduced.is_interrupted)
         fprintf(stderr,
@@ -100,7 +100,7 @@ static enum exit_code run_benchmark(const struct options *o, struct detection *d
     for (const struct detect_experiment *row = d->rows; row < d->rows + d->row_count; row++) {
         const struct profile_request request = campaign_request(&row->campaign);
         const char *need = profile_unmet_need(&request, request.profile).text;
-        if (need == NULL) continue;
+        if (need == nullptr) continue;
         fprintf(stderr, "raftsim: --method %s needs %s\n", profile_table[request.profile].name,
                 need);
         return EXIT_USAGE;
@@ -111,9 +111,9 @@ static enum exit_code run_benchmark(const struct options *o, struct detection *d
     interrupt_catch();
     progress_line_begin(&watch.line);
     const char *problem = detect_run(d);
-    if (problem == NULL) shrink_samples(d);
+    if (problem == nullptr) shrink_samples(d);
     progress_line_clear(&watch.line);
-    if (problem != NULL) {
+    if (problem != nullptr) {
         fprintf(stderr, "raftsim: %s\n", problem);
         return EXIT_INTERNAL;
     }
@@ -138,7 +138,7 @@ enum exit_code command_detect(const struct options *o) {
                           .shrunk_trials = o->shrunk_trials,
                           .samples = samples};
     enum exit_code code = EXIT_INTERNAL;
-    if (rows != NULL && samples != NULL) {
+    if (rows != nullptr && samples != nullptr) {
         code = make_rows(o, rows, &d.row_count) ? run_benchmark(o, &d) : EXIT_USAGE;
     } else {
         fprintf(stderr, "raftsim: cannot allocate the results: out of memory\n");

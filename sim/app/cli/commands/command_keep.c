@@ -13,9 +13,9 @@
 static void add_name(const char *outcome, struct text *out) {
     char name[NAME_MAX + sizeof ".scn"];
     const char *slash = strrchr(outcome, '/');
-    path_beside(slash != NULL ? slash + 1 : outcome, ".scn", name, sizeof name);
+    path_beside(slash != nullptr ? slash + 1 : outcome, ".scn", name, sizeof name);
     const char *seed = strstr(name, "-seed-");
-    text_add(out, "%s", seed != NULL ? seed + 1 : name + strspn(name, "."));
+    text_add(out, "%s", seed != nullptr ? seed + 1 : name + strspn(name, "."));
 }
 
 static bool choose_path(const char *output, const char *outcome, char path[PATH_MAX]) {
@@ -35,9 +35,9 @@ static bool choose_path(const char *output, const char *outcome, char path[PATH_
 
 /* A file that cannot be kept does not stop the others. */
 enum exit_code command_keep(const struct options *o) {
-    const char *output = o->output != NULL ? o->output : "scenarios/";
+    const char *output = o->output != nullptr ? o->output : "scenarios/";
     enum exit_code first_error = EXIT_PASSED;
-    if (o->file_count > 1 && o->output != NULL && !path_has_suffix(o->output, "/") &&
+    if (o->file_count > 1 && o->output != nullptr && !path_has_suffix(o->output, "/") &&
         !path_is_directory(o->output)) {
         output_remark("--output '%s': expected a directory for %zu findings", o->output,
                       o->file_count);

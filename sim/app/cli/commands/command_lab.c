@@ -18,7 +18,7 @@
 enum { WORDS_MAX = OPTIONS_GIVEN_MAX + 16 };
 
 struct words {
-    char *items[WORDS_MAX + 1]; /* Owned, up to a NULL. */
+    char *items[WORDS_MAX + 1]; /* Owned, up to a nullptr. */
     size_t count;
 };
 
@@ -29,11 +29,11 @@ __attribute__((format(printf, 2, 3))) static void add(struct words *w, const cha
     int length = vasprintf(&word, format, args);
     va_end(args);
     assert(w->count < WORDS_MAX);
-    w->items[w->count++] = exit_if_null(length < 0 ? NULL : word);
+    w->items[w->count++] = exit_if_null(length < 0 ? nullptr : word);
 }
 
 static void add_option(struct words *w, const struct given_option *given) {
-    if (given->row->argument == NULL) add(w, "--%s", given->row->name);
+    if (given->row->argument == nullptr) add(w, "--%s", given->row->name);
     else add(w, "--%s=%s", given->row->name, given->value);
 }
 
@@ -42,8 +42,8 @@ static void free_words(struct words *w) {
 }
 
 static bool is_among(const struct given_option *given, const char *const *names) {
-    while (*names != NULL && strcmp(*names, given->row->name) != 0) names++;
-    return *names != NULL;
+    while (*names != nullptr && strcmp(*names, given->row->name) != 0) names++;
+    return *names != nullptr;
 }
 
 /* `output` receives the options with which `raftsim run` tests the node, one in each line. */
@@ -57,20 +57,20 @@ static enum exit_code build_lab(const struct options *o, const char *sdk, const 
     if (!o->common.is_quiet && !path_is_directory("build/lab"))
         fputs("preparing the build; the first one can take a few minutes\n", stderr);
     enum exit_code code = build_script_run((const char *const *)w.items,
-                                           o->common.is_quiet ? NULL : "the lab", output);
+                                           o->common.is_quiet ? nullptr : "the lab", output);
     free_words(&w);
     return code;
 }
 
 /* The user's options come last, so that they override the others. */
 static enum exit_code become_run(const struct options *o, char *output) {
-    static const char *const of_builder[] = {"part", "field", NULL};
+    static const char *const of_builder[] = {"part", "field", nullptr};
     static const char *const of_seeds[] = {"seed",  "seeds",        "continue",
-                                           "shard", "update-rates", NULL};
+                                           "shard", "update-rates", nullptr};
     struct words w = {0};
     add(&w, "%s", o->common.program);
     add(&w, "run");
-    for (const char *line; (line = strsep(&output, "\n")) != NULL;)
+    for (const char *line; (line = strsep(&output, "\n")) != nullptr;)
         if (line[0] == '-') add(&w, "%s", line);
     bool selects_seeds = false;
     for (size_t i = 0; i < o->given_count; i++) {
@@ -86,7 +86,7 @@ static enum exit_code become_run(const struct options *o, char *output) {
 
 enum exit_code command_lab(const struct options *o) {
     const char *sdk = installed_directory("sdk"), *directory = o->file_count > 0 ? o->file : ".";
-    if (sdk == NULL) {
+    if (sdk == nullptr) {
         output_remark("cannot find the directory sdk: it is not installed");
         return EXIT_INTERNAL;
     }
@@ -95,7 +95,7 @@ enum exit_code command_lab(const struct options *o) {
         return EXIT_USAGE;
     }
     DIR *readable = opendir(directory);
-    if (readable == NULL) {
+    if (readable == nullptr) {
         output_remark("cannot read the directory '%s': %s", directory, strerror(errno));
         return EXIT_USAGE;
     }

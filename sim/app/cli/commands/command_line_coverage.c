@@ -14,9 +14,9 @@
 static bool check_arguments(const struct options *o) {
     if (o->given_count > OPTIONS_GIVEN_MAX)
         return output_fail("line-coverage takes at most %d options", OPTIONS_GIVEN_MAX);
-    if (o->file == NULL && o->checkout != NULL)
+    if (o->file == nullptr && o->checkout != nullptr)
         return output_fail("--path needs the name of an adapter; 'raftsim adapters' lists them");
-    if (o->file != NULL && o->library != NULL)
+    if (o->file != nullptr && o->library != nullptr)
         return output_fail("--library is for a project; an adapter knows its library");
     return true;
 }
@@ -25,16 +25,16 @@ static char *copy_or_empty(const char *text) { return exit_if_null(strdup(text ?
 
 static char *format_option(const struct given_option *given) {
     char *word;
-    int length = given->row->argument == NULL
+    int length = given->row->argument == nullptr
                      ? asprintf(&word, "--%s", given->row->name)
                      : asprintf(&word, "--%s=%s", given->row->name, given->value);
-    return exit_if_null(length < 0 ? NULL : word);
+    return exit_if_null(length < 0 ? nullptr : word);
 }
 
 enum exit_code command_line_coverage(const struct options *o) {
     if (!check_arguments(o)) return EXIT_USAGE;
     const char *sdk = installed_directory("sdk");
-    if (sdk == NULL) {
+    if (sdk == nullptr) {
         output_remark("cannot find the directory sdk: it is not installed");
         return EXIT_INTERNAL;
     }

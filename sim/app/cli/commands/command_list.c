@@ -93,7 +93,7 @@ static void list_nodes(void) {
     for (size_t i = 0; i < mutant_count; i++)
         printf("%-14s %s\n", mutant_name(&mutant_table[i]), mutant_table[i].title);
     for (const struct mutant *m = mutant_table; m <= mutant_table + mutant_count; m++)
-        if (m->hosted_name != NULL && m->stepped_name != NULL)
+        if (m->hosted_name != nullptr && m->stepped_name != nullptr)
             printf("%-14s %s as a node of host.h\n", m->hosted_name, m->stepped_name);
 }
 
@@ -112,7 +112,7 @@ static void list_mutants(void) {
 static enum exit_code list_dialects(void) {
     struct node_problem problem;
     const struct dialect_library *dialects = dialects_load(&problem);
-    if (dialects == NULL) {
+    if (dialects == nullptr) {
         output_remark("%s", problem.text);
         return EXIT_USAGE;
     }
@@ -141,7 +141,7 @@ static void list_faults(void) {
 /* Programs read the second column, which is the default in scenarios or else the valid values. */
 static void list_setting_rows(bool has_defaults) {
     struct settings defaults = setting_defaults();
-    for (const struct config_field *field = config_fields; field->name != NULL; field++) {
+    for (const struct config_field *field = config_fields; field->name != nullptr; field++) {
         char initial[64], values[64];
         struct text t = text_begin(initial, sizeof initial);
         setting_print(field, &defaults.config, &t);
@@ -216,13 +216,13 @@ static void list_forms(enum form_kind kind, const char *heading) {
 
 static void list_arguments(void) {
     puts("arguments");
-    for (const struct argument *a = argument_table; a->name != NULL; a++)
-        if (explanation_argument_kind(a->name, strlen(a->name)) == NULL)
+    for (const struct argument *a = argument_table; a->name != nullptr; a++)
+        if (explanation_argument_kind(a->name, strlen(a->name)) == nullptr)
             printf("  %-9s %s\n", a->name, a->what);
     printf("\npacket types\n ");
-    for (int i = 1; argument_types[i] != NULL; i++) printf(" %s", argument_types[i]);
+    for (int i = 1; argument_types[i] != nullptr; i++) printf(" %s", argument_types[i]);
     printf("\n\nfaults\n ");
-    for (int i = 1; argument_faults[i] != NULL; i++) printf(" %s", argument_faults[i]);
+    for (int i = 1; argument_faults[i] != nullptr; i++) printf(" %s", argument_faults[i]);
     putchar('\n');
 }
 
@@ -256,7 +256,7 @@ static void list_statements(void) {
         "conditions, after `expect`, `run until` or, in manual mode, `tick NODE until`; `not` may "
         "precede them, and in timed mode `within TIME` and `for TIME` may follow");
     puts("clauses, and roles; a role or a name of `let` may stand for a node or a set");
-    for (const struct grammar_row *row = grammar_words; row->pattern != NULL; row++)
+    for (const struct grammar_row *row = grammar_words; row->pattern != nullptr; row++)
         explanation_print_form(row);
     putchar('\n');
     list_limits();
@@ -277,7 +277,7 @@ static void list_paths(void) {
     for (size_t i = 0; i < sizeof directories / sizeof directories[0]; i++) {
         char path[PATH_MAX];
         const char *directory = installed_directory(directories[i][1]);
-        bool is_found = directory != NULL && realpath(directory, path) != NULL;
+        bool is_found = directory != nullptr && realpath(directory, path) != nullptr;
         printf("%-10s %s\n", directories[i][0], is_found ? path : "(not installed)");
     }
 }
@@ -325,17 +325,17 @@ static bool list_topic(const struct topic *table, size_t count, const char *name
 }
 
 enum exit_code command_list(const struct options *o) {
-    if (o->file != NULL && strcmp(o->file, "options") == 0) return list_options(o);
+    if (o->file != nullptr && strcmp(o->file, "options") == 0) return list_options(o);
     if (o->common.has_node) {
         fputs("raftsim: --node applies only to 'raftsim list options'\n", stderr);
         return EXIT_USAGE;
     }
-    if (o->file != NULL && strcmp(o->file, "dialects") == 0) return list_dialects();
-    for (size_t i = 0; o->file == NULL && i < TOPIC_COUNT; i++) {
+    if (o->file != nullptr && strcmp(o->file, "dialects") == 0) return list_dialects();
+    for (size_t i = 0; o->file == nullptr && i < TOPIC_COUNT; i++) {
         printf("%s%s:\n", i > 0 ? "\n" : "", topics[i].name);
         topics[i].list();
     }
-    if (o->file == NULL || list_topic(topics, TOPIC_COUNT, o->file) ||
+    if (o->file == nullptr || list_topic(topics, TOPIC_COUNT, o->file) ||
         list_topic(unlisted, UNLISTED_COUNT, o->file))
         return EXIT_PASSED;
     fprintf(stderr, "raftsim: unknown topic '%s'; see 'raftsim list --help'\n", o->file);

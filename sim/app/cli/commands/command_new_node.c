@@ -44,7 +44,7 @@ static bool copy_file(const char *from, const char *to) {
         out = open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
                    (status.st_mode & S_IXUSR) != 0 ? 0777 : 0666);
     ssize_t size = out < 0 ? -1 : 1;
-    while (size > 0) size = sendfile(out, in, NULL, 1 << 30);
+    while (size > 0) size = sendfile(out, in, nullptr, 1 << 30);
     if (size < 0) output_remark("cannot copy %s to %s: %s", from, to, strerror(errno));
     if (in >= 0) close(in);
     if (out >= 0) close(out);
@@ -93,15 +93,15 @@ static bool ignore(const char *project, const char *pattern) {
     char path[PATH_MAX];
     if (!join(path, project, ".gitignore")) return false;
     FILE *file = fopen(path, "ae");
-    if (file != NULL) fprintf(file, "%s\n", pattern);
-    return (file != NULL && fclose(file) == 0) ||
+    if (file != nullptr) fprintf(file, "%s\n", pattern);
+    return (file != nullptr && fclose(file) == 0) ||
            output_fail("cannot write %s: %s", path, strerror(errno));
 }
 
 static bool is_below(const char *project, const char *file) {
     char directory[PATH_MAX], path[PATH_MAX];
-    if (realpath(project, directory) == NULL) return false;
-    for (char *slash; (slash = strrchr(directory, '/')) != NULL;) {
+    if (realpath(project, directory) == nullptr) return false;
+    for (char *slash; (slash = strrchr(directory, '/')) != nullptr;) {
         *slash = 0;
         if (join(path, directory, file) && access(path, F_OK) == 0) return true;
     }
@@ -128,13 +128,13 @@ static bool follow_line(const char *line, const char *project, struct text *comm
 static bool fill_project(const char *language, const char *project, struct text *commands) {
     char path[PATH_MAX], line[1024];
     const char *sdks = installed_directory("sdk");
-    if (sdks == NULL) return output_fail("cannot find the directory sdk: it is not installed");
+    if (sdks == nullptr) return output_fail("cannot find the directory sdk: it is not installed");
     snprintf(path, sizeof path, "%s/%s/manifest", sdks, language);
     FILE *manifest = fopen(path, "re");
-    if (manifest == NULL) return output_fail("cannot read %s: %s", path, strerror(errno));
+    if (manifest == nullptr) return output_fail("cannot read %s: %s", path, strerror(errno));
     snprintf(path, sizeof path, "sdk/%s/template", language);
     bool is_done = copy_installed(path, project, ".") && ignore(project, "raftsim-out/");
-    while (is_done && fgets(line, sizeof line, manifest) != NULL)
+    while (is_done && fgets(line, sizeof line, manifest) != nullptr)
         is_done = follow_line(line, project, commands);
     fclose(manifest);
     return is_done;
@@ -145,8 +145,8 @@ static bool fill_project(const char *language, const char *project, struct text 
 static bool is_empty(const char *path) {
     uint32_t count = 0;
     DIR *directory = opendir(path);
-    if (directory == NULL) return false;
-    while (readdir(directory) != NULL) count++;
+    if (directory == nullptr) return false;
+    while (readdir(directory) != nullptr) count++;
     closedir(directory);
     return count == 2; /* "." and ".." */
 }
@@ -182,17 +182,17 @@ static void print_next_commands(const char *project, const char *program,
     struct text quoted = text_begin(word, sizeof word);
     text_add_quoted(&quoted, project);
     printf("next:\n  cd %s%s\n%s", project[0] == '-' ? "./" : "", word, first_commands);
-    bool has_path = strchr(program, '/') != NULL && realpath(program, path) != NULL;
+    bool has_path = strchr(program, '/') != nullptr && realpath(program, path) != nullptr;
     quoted = text_begin(word, sizeof word);
     text_add_quoted(&quoted, has_path ? path : program);
     if (has_path) printf("  export RAFTSIM=%s\n", word);
     snprintf(line, sizeof line, "%s/README.md", project);
     FILE *file = fopen(line, "re");
-    while (file != NULL && fgets(line, sizeof line, file) != NULL) {
+    while (file != nullptr && fgets(line, sizeof line, file) != nullptr) {
         if (strncmp(line, own, strlen(own)) == 0) printf("  %s %s", word, line + strlen(own));
         else if (line[0] == '$') printf("  %s", line + 2);
     }
-    if (file != NULL) fclose(file);
+    if (file != nullptr) fclose(file);
 }
 
 enum exit_code command_new_node(const struct options *o) {

@@ -11,7 +11,7 @@ static bool is_scenario(const char *path) {
     return path_is_directory(path) || path_is_scenario(path);
 }
 
-/* Options that a saved run does not take. NULL: none is given. */
+/* Options that a saved run does not take. nullptr: none is given. */
 static const char *problem_of(const struct options *o) {
     if (o->file_count > 1) return "only one saved run can be replayed at a time";
     if (o->common.campaign.after.range_count > 0)
@@ -19,22 +19,22 @@ static const char *problem_of(const struct options *o) {
     if (o->common.observe != OBSERVE_ALL) return "--level applies only to scenarios (*.scn)";
     if (o->common.campaign.ignored.count > 0)
         return "--ignore and --check paper apply only to scenarios (*.scn)";
-    if (o->common.known != NULL) return "--known applies only to scenarios (*.scn)";
+    if (o->common.known != nullptr) return "--known applies only to scenarios (*.scn)";
     bool has_built_in = o->common.has_node && !shared_is_meant(o->common.campaign.impl->name);
     bool has_more = o->common.has_seeds || has_built_in || o->verdict != JOB_AS_WRITTEN;
     return has_more ? "--seed, --seeds, --node NAME and --expect apply only to scenarios (*.scn)"
-                    : NULL;
+                    : nullptr;
 }
 
 /* Serves --export and --dump, each with a run of its own. */
 static bool export_file(const struct options *o, struct verdict *v) {
-    if (o->common.dump != NULL && o->file_count > 1)
+    if (o->common.dump != nullptr && o->file_count > 1)
         return output_fail("--dump needs a single file");
     struct run_file file;
     if (!run_file_open(&file, &o->common, o->file)) return false;
     bool is_saved =
-        (o->common.export == NULL || run_file_export(&o->common, file.run, v)) &&
-        (o->common.dump == NULL || node_dump_run(shrink_input_job(&file.run), o->common.dump, v));
+        (o->common.export == nullptr || run_file_export(&o->common, file.run, v)) &&
+        (o->common.dump == nullptr || node_dump_run(shrink_input_job(&file.run), o->common.dump, v));
     run_file_close(&file);
     return is_saved;
 }
@@ -55,10 +55,10 @@ static enum exit_code replay_scenarios(const struct options *o, struct verdict *
 
 enum exit_code command_replay(const struct options *o) {
     struct verdict v = {0};
-    if ((o->common.export != NULL || o->common.dump != NULL) && !export_file(o, &v))
+    if ((o->common.export != nullptr || o->common.dump != nullptr) && !export_file(o, &v))
         return EXIT_USAGE;
     if (is_scenario(o->file)) return replay_scenarios(o, &v);
-    if (problem_of(o) != NULL) {
+    if (problem_of(o) != nullptr) {
         fprintf(stderr, "raftsim: %s: %s\n", o->file, problem_of(o));
         return EXIT_USAGE;
     }

@@ -20,8 +20,8 @@ static struct report_run describe_run(const struct options *o, const char *path,
                                .program = o->common.program,
                                .file = path,
                                .options = &o->common,
-                               .has_node = run->scenario != NULL && o->common.has_node,
-                               .has_seed = run->scenario != NULL && o->common.has_seeds,
+                               .has_node = run->scenario != nullptr && o->common.has_node,
+                               .has_seed = run->scenario != nullptr && o->common.has_seeds,
                                .may_shrink = !o->common.no_shrink};
 }
 
@@ -54,7 +54,7 @@ static bool has_scenarios(const struct options *o) {
 /* Without --output, the page links to the reports that the campaign has saved, and needs no node. */
 static enum exit_code report_campaign(const struct options *o) {
     static const char gallery[] = "all-scenarios.html";
-    const char *site = o->output != NULL ? o->output : o->file;
+    const char *site = o->output != nullptr ? o->output : o->file;
     char index[PATH_MAX];
     struct store_error error;
     snprintf(index, sizeof index, "%s/index.html", site);
@@ -63,18 +63,18 @@ static enum exit_code report_campaign(const struct options *o) {
         return EXIT_USAGE;
     }
     struct json_object *record = campaign_record_load(o->file, &error);
-    if (record == NULL) {
+    if (record == nullptr) {
         output_remark("%s", error.text);
         return EXIT_USAGE;
     }
-    const bool has_gallery = o->output != NULL && has_scenarios(o);
+    const bool has_gallery = o->output != nullptr && has_scenarios(o);
     const enum exit_code code = has_gallery ? write_gallery(o, gallery) : EXIT_PASSED;
     const struct campaign_page page = {.directory = o->file,
                                        .record = record,
                                        .site = site,
                                        .name = "index.html",
                                        .gallery =
-                                           has_gallery && code == EXIT_PASSED ? gallery : NULL};
+                                           has_gallery && code == EXIT_PASSED ? gallery : nullptr};
     const bool is_saved = campaign_page_save(&page, &error) || output_fail("%s", error.text);
     json_object_put(record);
     if (is_saved) printf("%s/%s\n", page.site, page.name);
@@ -83,11 +83,11 @@ static enum exit_code report_campaign(const struct options *o) {
 
 static enum exit_code report_directory(const struct options *o) {
     const bool is_campaign = campaign_record_exists(o->file);
-    const char *problem = o->output == NULL && !is_campaign
+    const char *problem = o->output == nullptr && !is_campaign
                               ? "without a campaign needs --output DIR for its reports"
                           : o->report > &report_formats[0] ? "supports only --format html"
-                                                           : NULL;
-    if (problem != NULL) {
+                                                           : nullptr;
+    if (problem != nullptr) {
         fprintf(stderr, "raftsim: %s: a directory %s\n", o->file, problem);
         return EXIT_USAGE;
     }
@@ -100,7 +100,7 @@ static bool has_diverged(const struct report_run *run) {
     const char *name = outcome_kind_name(OUTCOME_NONDETERMINISTIC);
     struct report_run first = *run;
     struct report_about about = {0};
-    if (run->run.scenario != NULL || !report_run_replay(&first, NULL, &about)) return false;
+    if (run->run.scenario != nullptr || !report_run_replay(&first, nullptr, &about)) return false;
     return strcmp(about.outcome, name) == 0;
 }
 
@@ -110,16 +110,16 @@ static bool probe(const struct report_format *format, const char *path) {
 }
 
 static enum exit_code report_file(const struct options *o, const struct run_file *file) {
-    const struct report_format *format = o->report != NULL ? o->report : &report_formats[0];
+    const struct report_format *format = o->report != nullptr ? o->report : &report_formats[0];
     struct report_run run = describe_run(o, o->file, &file->run);
     char path[PATH_MAX];
     run.is_lenient = !file->is_scenario;
-    const char *refusal = format->refusal != NULL ? format->refusal(&run) : NULL;
-    if (refusal != NULL) {
+    const char *refusal = format->refusal != nullptr ? format->refusal(&run) : nullptr;
+    if (refusal != nullptr) {
         fprintf(stderr, "raftsim: %s: %s\n", o->file, refusal);
         return EXIT_USAGE;
     }
-    if (o->output != NULL) snprintf(path, sizeof path, "%s", o->output);
+    if (o->output != nullptr) snprintf(path, sizeof path, "%s", o->output);
     else path_beside(o->file, format->ending, path, sizeof path);
     if (!probe(format, path)) return EXIT_USAGE;
     if (has_diverged(&run)) {
@@ -131,7 +131,7 @@ static enum exit_code report_file(const struct options *o, const struct run_file
     interrupt_catch();
     bool is_written = format->write(&run, path);
     /* The page beside the scenario of a finding also has its original run. */
-    if (run.has_kept_page && o->output == NULL && !interrupt_signal) {
+    if (run.has_kept_page && o->output == nullptr && !interrupt_signal) {
         snprintf(path, sizeof path, "%s%s", o->file, format->ending);
         if (!probe(format, path)) return EXIT_USAGE;
         is_written = format->write(&run, path);

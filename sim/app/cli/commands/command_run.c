@@ -16,15 +16,15 @@ static bool check_base(const struct options *o) {
         const char *option, *reason;
     } others[] = {
         {o->common.has_trace, "--trace", one_run},
-        {o->common.export != NULL, "--export", one_run},
+        {o->common.export != nullptr, "--export", one_run},
         {o->common.campaign.after.range_count > 0, "--after", one_run},
-        {o->progress != NULL, "--continue", own_seeds},
+        {o->progress != nullptr, "--continue", own_seeds},
         {o->rechecks, "--recheck", own_seeds},
         {o->common.campaign.until_covered > 0, "--until-covered", own_seeds},
-        {o->common.known != NULL, "--known", no_file},
+        {o->common.known != nullptr, "--known", no_file},
         {o->common.no_shrink, "--no-shrink", "shrunk scenarios decide which findings are new"},
-        {o->upgrade != NULL, "--upgrade", "each build runs in a cluster of its own"}};
-    for (size_t i = 0; i < sizeof others / sizeof others[0] && o->base != NULL; i++)
+        {o->upgrade != nullptr, "--upgrade", "each build runs in a cluster of its own"}};
+    for (size_t i = 0; i < sizeof others / sizeof others[0] && o->base != nullptr; i++)
         if (others[i].is_given)
             return output_fail("%s cannot be used with --base, because %s", others[i].option,
                                others[i].reason);
@@ -34,23 +34,23 @@ static bool check_base(const struct options *o) {
 static bool check_run_options(const struct options *o) {
     bool has_after = o->common.campaign.after.range_count > 0;
     const char *single = o->common.has_trace        ? "--trace"
-                         : o->common.export != NULL ? "--export"
+                         : o->common.export != nullptr ? "--export"
                          : has_after                ? "--after"
-                                                    : NULL;
-    if (single != NULL && o->common.campaign.first != o->common.campaign.last)
+                                                    : nullptr;
+    if (single != nullptr && o->common.campaign.first != o->common.campaign.last)
         return output_fail("%s needs a single seed; use --seed", single);
-    if (has_after && o->common.export != NULL)
+    if (has_after && o->common.export != nullptr)
         return output_fail(
             "--export cannot be used with --after, because a scenario holds one run");
-    if (o->progress != NULL && o->common.campaign.shards > 1)
+    if (o->progress != nullptr && o->common.campaign.shards > 1)
         return output_fail("--continue cannot be used with --shard, because shards stop at "
                            "different seeds; use --seeds instead");
-    const char *fixed = single != NULL                  ? single
-                        : o->progress != NULL           ? "--continue"
+    const char *fixed = single != nullptr                  ? single
+                        : o->progress != nullptr           ? "--continue"
                         : o->common.campaign.shards > 1 ? "--shard"
                         : o->common.updates_rates       ? "--update-rates"
-                                                        : NULL;
-    if (o->rechecks && fixed != NULL)
+                                                        : nullptr;
+    if (o->rechecks && fixed != nullptr)
         return output_fail("--recheck cannot be used with %s, because it chooses the seeds", fixed);
     struct store_error error;
     return store_probe(o->common.out_dir, &error) || output_fail("--out: %s", error.text);
@@ -58,7 +58,7 @@ static bool check_run_options(const struct options *o) {
 
 enum exit_code command_run(const struct options *o) {
     struct trial_memory *trial = trial_process_memory();
-    if (trial != NULL) {
+    if (trial != nullptr) {
         repetition_serve_trial(&o->common, trial);
         return EXIT_PASSED;
     }
@@ -66,8 +66,8 @@ enum exit_code command_run(const struct options *o) {
     const struct campaign_options own = {
         .resume_path = o->progress, .rechecks = o->rechecks, .base = o->base};
     /* Only all shards together have the counts that justify a verdict. */
-    common.campaign.request.bounds_warm_ups = o->base != NULL;
-    if (o->base != NULL && common.campaign.shards > 1) common.campaign.keep_going = true;
+    common.campaign.request.bounds_warm_ups = o->base != nullptr;
+    if (o->base != nullptr && common.campaign.shards > 1) common.campaign.keep_going = true;
     struct known_list known;
     struct verdict verdict = {0};
     if (!check_base(o) || !known_policy_load(&o->common, &known)) return EXIT_USAGE;

@@ -9,30 +9,30 @@
 /* Without a result, shrinking can only begin again from the input. */
 static void report_cut(const struct options *o, const struct shrink_input *input,
                        const struct shrink_result *r) {
-    const bool has_file = o->output != NULL && !store_is_stream(o->output);
+    const bool has_file = o->output != nullptr && !store_is_stream(o->output);
     const char *output = has_file ? o->output : "shrunk.scn";
-    if (r->text != NULL && !has_file)
+    if (r->text != nullptr && !has_file)
         fprintf(stderr, "raftsim: save the scenario on %s as %s\n",
-                o->output != NULL ? o->output : "standard output", output);
+                o->output != nullptr ? o->output : "standard output", output);
     /* A file that the user saves is the user's, so it cannot be shrunk in place. */
-    shrink_print_resume(input, o->common.program, r->text != NULL ? output : o->file,
-                        r->text != NULL && !has_file ? "shorter.scn" : output);
+    shrink_print_resume(input, o->common.program, r->text != nullptr ? output : o->file,
+                        r->text != nullptr && !has_file ? "shorter.scn" : output);
 }
 
 static enum exit_code show(const struct options *o, const struct shrink_result *r) {
     if (!r->state->has_failure && !r->is_cut_short)
         fprintf(stderr, "raftsim: %s: no check fires, so there is nothing to shrink\n", o->file);
-    if (!r->state->has_failure || r->text == NULL) return EXIT_UNREACHED;
-    if (o->output == NULL) fwrite(r->text, 1, r->size, stdout);
+    if (!r->state->has_failure || r->text == nullptr) return EXIT_UNREACHED;
+    if (o->output == nullptr) fwrite(r->text, 1, r->size, stdout);
     fprintf(stderr, "%zu statements instead of %zu, after %llu replays in %.1f s%s%s\n",
             r->state->length, r->state->length_first, (unsigned long long)r->state->replays,
-            r->seconds, o->output != NULL ? ": " : "", o->output != NULL ? o->output : "");
+            r->seconds, o->output != nullptr ? ": " : "", o->output != nullptr ? o->output : "");
     return EXIT_PASSED;
 }
 
 static bool probe_output(const struct options *o) {
     struct store_error error;
-    return o->output == NULL || store_probe_file(o->output, STORE_SCENARIO, &error) ||
+    return o->output == nullptr || store_probe_file(o->output, STORE_SCENARIO, &error) ||
            output_fail("--output: %s", error.text);
 }
 

@@ -18,9 +18,9 @@ static bool parse_line(struct options *o, const char *line) {
     static char words[LINE_SIZE], *argv[WORDS_MAX + 1];
     int argc = 0;
     snprintf(words, sizeof words, "raftsim %s", line);
-    for (char *word = strtok(words, " "); word != NULL; word = strtok(NULL, " "))
+    for (char *word = strtok(words, " "); word != nullptr; word = strtok(nullptr, " "))
         argv[argc++] = word;
-    argv[argc] = NULL;
+    argv[argc] = nullptr;
     return command_line_parse(o, argc, argv);
 }
 
@@ -40,7 +40,7 @@ static const char *repro_of(const struct campaign *c, char out[LINE_SIZE]) {
 Test(options, every_row_is_consistent) {
     for (const struct option_row *row = option_table; row < option_table + option_count; row++) {
         size_t named = 0, known = 0;
-        for (const char *at = row->commands; at != NULL; at = strchr(at + 1, ' ')) named++;
+        for (const char *at = row->commands; at != nullptr; at = strchr(at + 1, ' ')) named++;
         for (size_t c = 0; c < command_count; c++) {
             if (!option_is_of(row, command_table[c].name)) continue;
             bool starts_run = strcmp(command_table[c].name, "lab") == 0 ||
@@ -56,12 +56,12 @@ Test(options, every_row_is_consistent) {
         cr_expect(named == 0 || named == known, "--%s names an unknown command", row->name);
         bool is_in_campaign =
             row->offset - offsetof(struct options, common.campaign) < sizeof(struct campaign);
-        if (row->is_reproduced) cr_expect(row->set != NULL || is_in_campaign, "--%s", row->name);
+        if (row->is_reproduced) cr_expect(row->set != nullptr || is_in_campaign, "--%s", row->name);
         if (row->initial == 0) continue;
         char stated[40];
         snprintf(stated, sizeof stated, "(default %" PRIu64 "%s)", row->initial,
                  row->kind == OPTION_DURATION ? "s" : "");
-        cr_expect(strstr(row->help, stated) != NULL, "the help of --%s lacks %s", row->name,
+        cr_expect(strstr(row->help, stated) != nullptr, "the help of --%s lacks %s", row->name,
                   stated);
     }
 }
@@ -117,7 +117,7 @@ static void add_example(struct text *line, const struct option_row *row) {
                                               {"trace-nodes", "n1,n3"},
                                               {"ignore", "pre-vote/too-few-pre-votes@on-timer"}};
     text_add(line, " --%s", row->name);
-    if (row->argument == NULL) return;
+    if (row->argument == nullptr) return;
     for (size_t i = 0; i < sizeof examples / sizeof examples[0]; i++) {
         if (strcmp(row->name, examples[i][0]) != 0) continue;
         text_add(line, " %s", examples[i][1]);
@@ -131,7 +131,7 @@ static bool leaves_results_alone(const struct option_row *row) {
     char word[64];
     snprintf(word, sizeof word, " %s ", row->name);
     return strstr(" seed seeds time until-covered jobs shard keep-going max-undecided sequences ",
-                  word) != NULL;
+                  word) != nullptr;
 }
 
 /* Goal: no option that affects a result is missing from the reproduction command. Method: each
@@ -143,18 +143,18 @@ Test(options, every_option_that_changes_a_campaign_is_reproduced) {
         struct text t = text_begin(given, sizeof given);
         add_example(&t, row);
         struct options o = parsed("run");
-        cr_expect(strstr(repro_of(&o.common.campaign, printed), given) == NULL, "%s", given);
+        cr_expect(strstr(repro_of(&o.common.campaign, printed), given) == nullptr, "%s", given);
         if (row->is_reproduced) {
             bool needs_machine = strcmp(row->name, "model") == 0;
             snprintf(line, sizeof line, "run%s%s", needs_machine ? " --machine kv" : "", given);
             o = parsed(line);
-            cr_expect(strstr(repro_of(&o.common.campaign, printed), given) != NULL, "%s", given);
+            cr_expect(strstr(repro_of(&o.common.campaign, printed), given) != nullptr, "%s", given);
             continue;
         }
         if (strcmp(row->name, "level") ==
             0) { /* It is printed as the setting that it stands for. */
             o = parsed("run --level 1");
-            cr_expect(strstr(repro_of(&o.common.campaign, printed), " --set observe=role") != NULL);
+            cr_expect(strstr(repro_of(&o.common.campaign, printed), " --set observe=role") != nullptr);
             continue;
         }
         unsigned char before[sizeof o.common.campaign];
@@ -203,7 +203,7 @@ Test(options, options_from_a_data_file_load_no_library) {
     char words[] = "--node './a --nodes 9.so' --machine ./none.so --set lease=1000 --hang-after 7s";
     struct campaign c = {0};
     cr_assert(option_read_repro(words, &c));
-    cr_expect(c.impl == NULL && c.request.nodes_max == 0 && c.hang_seconds == 7);
+    cr_expect(c.impl == nullptr && c.request.nodes_max == 0 && c.hang_seconds == 7);
     cr_expect(c.override_count == 1 && c.overrides[0].value == 1000);
     char truncated[] = "--nodes", invalid[] = "--nodes 0";
     cr_expect(!option_read_repro(truncated, &c) && !option_read_repro(invalid, &c));

@@ -22,12 +22,12 @@
 #define SELECTED_BY(m, v, c) {.kind = SCOPE_SELECTION, .message = MESSAGE_##m, .variant = VARIANT_##v, .clue = CLUE_##c}
 
 #define ROW(part, name, text, ...) {part, name, text, (const struct scope[]){__VA_ARGS__, {0}}},
-#define DETAILS(scope, text) ROW(PART_DETAILS, NULL, text, scope)
-#define DESIGN(...) ROW(PART_DESIGN, NULL, __VA_ARGS__)
-#define CAUSE(...) ROW(PART_CAUSE, NULL, __VA_ARGS__)
+#define DETAILS(scope, text) ROW(PART_DETAILS, nullptr, text, scope)
+#define DESIGN(...) ROW(PART_DESIGN, nullptr, __VA_ARGS__)
+#define CAUSE(...) ROW(PART_CAUSE, nullptr, __VA_ARGS__)
 #define NAMED_CAUSE(...) ROW(PART_CAUSE, __VA_ARGS__)
-#define ADAPTER_CAUSE(...) ROW(PART_ADAPTER_CAUSE, NULL, __VA_ARGS__)
-#define LAB_CAUSE(...) ROW(PART_LAB_CAUSE, NULL, __VA_ARGS__)
+#define ADAPTER_CAUSE(...) ROW(PART_ADAPTER_CAUSE, nullptr, __VA_ARGS__)
+#define LAB_CAUSE(...) ROW(PART_LAB_CAUSE, nullptr, __VA_ARGS__)
 #define FINDING(name, rule) ROW(PART_RULE, name, rule, IN_FINDING(name))
 
 const struct explanation explanation_table[] = {

@@ -13,20 +13,20 @@
 
 /* ---- names ---- */
 
-/* Returns the text after the separator, or NULL. */
+/* Returns the text after the separator, or nullptr. */
 static const char *variant_name(const struct topic *topic) {
     const char *separator = strstr(topic->name, VARIANT_SEPARATOR);
-    return separator != NULL ? separator + 1 : NULL;
+    return separator != nullptr ? separator + 1 : nullptr;
 }
 
 static bool is_blocked(const struct topic *topic) {
-    return variant_name(topic) != NULL && message_has(topic->message, MAY_BE_BLOCKED) &&
+    return variant_name(topic) != nullptr && message_has(topic->message, MAY_BE_BLOCKED) &&
            strncmp(variant_name(topic), VARIANT_BLOCKED, strlen(VARIANT_BLOCKED)) == 0;
 }
 
 /* Returns VARIANT_NONE if the name has no variant of its message. */
 static enum variant_id variant_of(const struct topic *topic) {
-    for (enum variant_id v = 0; v < VARIANT_COUNT && variant_name(topic) != NULL; v++)
+    for (enum variant_id v = 0; v < VARIANT_COUNT && variant_name(topic) != nullptr; v++)
         if (variant_is_of(v, topic->message) &&
             strcmp(variant_table[v].name, variant_name(topic)) == 0)
             return v;
@@ -40,7 +40,7 @@ static const char *variant_meaning(const struct topic *topic) {
 /* The signature of a stall continues with what it waits for, and that of a panic with its kind. */
 static bool has_third_part(enum message_id message) {
     const char *template = message_table[message].template;
-    return strstr(template, "{waiting_for}") != NULL || strstr(template, "{kind}") != NULL;
+    return strstr(template, "{waiting_for}") != nullptr || strstr(template, "{kind}") != nullptr;
 }
 
 /* Fills in as much of the topic as the name has right. Returns true if that is all of it. */
@@ -53,7 +53,7 @@ static bool read_topic(const char *name, struct topic *out) {
         *out = (struct topic){name, message_table[m].check, m, VARIANT_NONE};
         out->variant = variant_of(out);
         if (name[strlen(signature.text)] == '/' && !has_third_part(m)) return false;
-        return variant_name(out) == NULL || variant_meaning(out) != NULL;
+        return variant_name(out) == nullptr || variant_meaning(out) != nullptr;
     }
     return false;
 }
@@ -86,8 +86,8 @@ void explanation_suggest(const char *name, struct text *out) {
     for (const struct check *c = check_table; c < check_table + CHECK_COUNT; c++)
         if (explanation_is_within(name, c->name)) text_add(out, "%s", c->name);
     for (const struct check *c = check_table; c < check_table + CHECK_COUNT; c++)
-        if (strchr(name, '/') == NULL) consider(&s, c->name, c->name);
-    for (const struct explanation *e = explanation_table; e->text != NULL; e++)
+        if (strchr(name, '/') == nullptr) consider(&s, c->name, c->name);
+    for (const struct explanation *e = explanation_table; e->text != nullptr; e++)
         if (e->part == PART_RULE && explanation_of_kind(e->name) == e)
             consider(&s, e->name, e->name);
     FOR_EACH_MESSAGE (m) {
@@ -105,8 +105,8 @@ struct section {
 };
 
 static void begin_item(struct section *s) {
-    if (s->heading != NULL) printf("\n%s:\n", s->heading);
-    s->heading = NULL;
+    if (s->heading != nullptr) printf("\n%s:\n", s->heading);
+    s->heading = nullptr;
 }
 
 __attribute__((format(printf, 2, 3))) static void print_item(struct section *s, const char *format,
@@ -121,11 +121,11 @@ __attribute__((format(printf, 2, 3))) static void print_item(struct section *s, 
     output_wrapped(stdout, "  - ", item);
 }
 
-/* `subject` is the part of a signature that the text is about, unless it is NULL. */
+/* `subject` is the part of a signature that the text is about, unless it is nullptr. */
 static void print_items(struct section *s, const char *subject, const char *items) {
     for (const char *at = items; *at != 0; at += strspn(at, "\n")) {
         const int length = (int)strcspn(at, "\n");
-        if (subject != NULL) print_item(s, "%s: %.*s", subject, length, at);
+        if (subject != nullptr) print_item(s, "%s: %.*s", subject, length, at);
         else print_item(s, "%.*s", length, at);
         at += length;
     }
@@ -133,8 +133,8 @@ static void print_items(struct section *s, const char *subject, const char *item
 
 static void print_scope(struct section *s, const struct topic *topic, enum explanation_part part,
                         enum scope_kind scope) {
-    for (const struct explanation *e = explanation_table; e->text != NULL; e++)
-        if (e->part == part && explanation_scope(e, topic) == scope) print_items(s, NULL, e->text);
+    for (const struct explanation *e = explanation_table; e->text != nullptr; e++)
+        if (e->part == part && explanation_scope(e, topic) == scope) print_items(s, nullptr, e->text);
 }
 
 /* A check includes the details of all its messages. */
@@ -143,7 +143,7 @@ static void print_details(const struct topic *topic) {
     for (enum scope_kind scope = SCOPE_FINDING; scope > SCOPE_NONE; scope--)
         print_scope(&s, topic, PART_DETAILS, scope);
     if (topic->message != MESSAGE_COUNT) return;
-    for (const struct explanation *e = explanation_table; e->text != NULL; e++) {
+    for (const struct explanation *e = explanation_table; e->text != nullptr; e++) {
         if (e->part != PART_DETAILS || e->scopes->kind != SCOPE_MESSAGE) continue;
         const struct violation_message *m = &message_table[e->scopes->message];
         if (m->check == topic->check) print_items(&s, m->id, e->text);
@@ -160,7 +160,7 @@ static void print_causes(const struct topic *topic, enum explanation_part part,
     }
     const bool is_open = part == PART_CAUSE && topic->variant == VARIANT_NONE;
     for (enum scope_kind scope = SCOPE_FINDING; scope > SCOPE_NONE; scope--)
-        if (s.heading != NULL || is_open) print_scope(&s, topic, part, scope);
+        if (s.heading != nullptr || is_open) print_scope(&s, topic, part, scope);
 }
 
 static void print_parts(const struct topic *topic, bool is_verbose) {
@@ -172,7 +172,7 @@ static void print_parts(const struct topic *topic, bool is_verbose) {
 }
 
 static void print_source(const char *section) {
-    if (strstr(section, ".h") != NULL) printf("Source: the header %s\n", section);
+    if (strstr(section, ".h") != nullptr) printf("Source: the header %s\n", section);
     else if (section[0] == 'D') printf("Source: Ongaro's dissertation, section %s\n", section + 2);
     else printf("Source: the Raft paper, section %s\n", section);
 }
@@ -180,7 +180,7 @@ static void print_source(const char *section) {
 /* Adds the last wording of the template without its optional parts, and with its fields in capitals. */
 static void add_message(struct text *t, enum message_id message) {
     const char *at = message_table[message].template;
-    while (strstr(at, WORDING_SEPARATOR) != NULL)
+    while (strstr(at, WORDING_SEPARATOR) != nullptr)
         at = strstr(at, WORDING_SEPARATOR) + strlen(WORDING_SEPARATOR);
     for (bool is_field = false; *at != 0; at++) {
         if (*at == '[') at += strcspn(at, "]");
@@ -199,7 +199,7 @@ static void add_needs(struct text *t, enum message_id message) {
     }
     if (level == LEVEL_NODE_H) text_add(t, "a node of node.h");
     else text_add(t, "level %d", (int)level);
-    if (level != LEVEL_NODE_H && declarations != NULL) text_add(t, ", with %s", declarations);
+    if (level != LEVEL_NODE_H && declarations != nullptr) text_add(t, ", with %s", declarations);
 }
 
 static void print_message(enum message_id message) {
@@ -257,9 +257,9 @@ static void print_ignore_option(const struct topic *topic) {
     if (message == MESSAGE_PROBE_PANICKED) return;
     struct section s = {"Only if your design makes this harmless"};
     const char *design = explanation_design(topic->variant);
-    if (design != NULL) print_item(&s, "%s", design);
+    if (design != nullptr) print_item(&s, "%s", design);
     print_item(&s, "run with --ignore %s",
-               design != NULL ? topic->name : message_signature(message).text);
+               design != nullptr ? topic->name : message_signature(message).text);
 }
 
 static void print_topic(const struct topic *topic, bool is_verbose) {
@@ -268,13 +268,13 @@ static void print_topic(const struct topic *topic, bool is_verbose) {
     output_wrapped(stdout, "Rule: ", check->holds);
     print_source(check->section);
     if (is_signature) print_message(topic->message);
-    if (variant_name(topic) != NULL) output_wrapped(stdout, "Variant: ", variant_meaning(topic));
-    const char *note = is_signature ? explanation_of_class(topic->message) : NULL;
-    if (note != NULL && explanation_design(topic->variant) == NULL)
+    if (variant_name(topic) != nullptr) output_wrapped(stdout, "Variant: ", variant_meaning(topic));
+    const char *note = is_signature ? explanation_of_class(topic->message) : nullptr;
+    if (note != nullptr && explanation_design(topic->variant) == nullptr)
         output_wrapped(stdout, "Note: ", note);
     print_parts(topic, is_verbose);
     if (!is_signature) print_signatures(topic->check);
-    else if (variant_name(topic) == NULL) print_variants(topic->message);
+    else if (variant_name(topic) == nullptr) print_variants(topic->message);
     if (is_verbose) print_exemptions(topic);
     if (is_signature) print_ignore_option(topic);
 }
@@ -284,10 +284,10 @@ bool explanation_print(const char *name, bool is_verbose) {
     if (strcmp(name, "stalled") == 0) name = check_table[CHECK_PROGRESS].name;
     const struct explanation *kind = explanation_of_kind(name);
     struct topic topic;
-    if (kind == NULL && !read_topic(name, &topic)) return false;
+    if (kind == nullptr && !read_topic(name, &topic)) return false;
     output_line(stdout, "", name);
     putchar('\n');
-    if (kind == NULL) {
+    if (kind == nullptr) {
         print_topic(&topic, is_verbose);
         return true;
     }

@@ -2,8 +2,6 @@
 #ifndef EXPLANATION_TEXT_H
 #define EXPLANATION_TEXT_H
 
-#include <stdbool.h>
-
 #include "base/common/text.h"
 
 /* Prints what is known of a check, a signature or a kind of finding on stdout. Returns false, and

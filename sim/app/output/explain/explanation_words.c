@@ -19,21 +19,21 @@ struct lookup {
     char word[64];
     bool follows_text, is_found;
     uint32_t distance;
-    struct text *similar; /* May be NULL. */
+    struct text *similar; /* May be nullptr. */
 };
 
 /* Words are compared without their case and their separators, so a flag matches in the spelling of
  * every SDK. */
 static void normalize(const char *word, size_t length, struct text t) {
     for (size_t i = 0; i < length; i++)
-        if (strchr(" -_", word[i]) == NULL) text_add(&t, "%c", tolower((unsigned char)word[i]));
+        if (strchr(" -_", word[i]) == nullptr) text_add(&t, "%c", tolower((unsigned char)word[i]));
 }
 
 static bool matches(struct lookup *l, const char *term, size_t length) {
     char plain[sizeof l->word];
     normalize(term, length, text_begin(plain, sizeof plain));
     const uint32_t distance = spelling_distance(l->word, strlen(l->word), plain, strlen(plain));
-    if (l->similar == NULL) return distance == 0;
+    if (l->similar == nullptr) return distance == 0;
     if (distance >= l->distance) return false;
     l->distance = distance;
     *l->similar = text_begin(l->similar->out, l->similar->size);
@@ -69,9 +69,9 @@ static void look_up_row(struct lookup *l, const char *row) {
 }
 
 static void look_up_terms(struct lookup *l) {
-    for (const struct embedded_text *page = glossary_texts; page->name != NULL; page++) {
+    for (const struct embedded_text *page = glossary_texts; page->name != nullptr; page++) {
         const char *at = strstr(page->text, "\n|---");
-        while ((at = strstr(at, "\n| ")) != NULL) look_up_row(l, ++at);
+        while ((at = strstr(at, "\n| ")) != nullptr) look_up_row(l, ++at);
     }
 }
 
@@ -101,7 +101,7 @@ const char *explanation_argument_kind(const char *name, size_t length) {
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
         if (strlen(kinds[i][0]) == length && memcmp(kinds[i][0], name, length) == 0)
             return kinds[i][1];
-    return NULL;
+    return nullptr;
 }
 
 static void print_pattern(const char *pattern) {
@@ -109,7 +109,7 @@ static void print_pattern(const char *pattern) {
     while (*pattern != 0) {
         size_t length = strcspn(pattern, "[] ");
         const char *kind = explanation_argument_kind(pattern, length);
-        if (kind != NULL) printf("%s", kind);
+        if (kind != nullptr) printf("%s", kind);
         else printf("%.*s", (int)length, pattern);
         pattern += length;
         if (*pattern != 0) putchar(*pattern++);
@@ -124,7 +124,7 @@ void explanation_print_form(const struct grammar_row *row) {
 
 /* An argument may be printed as the words that it allows. */
 static bool has_choice(struct lookup *l, const char *kind) {
-    for (size_t length; kind != NULL && islower((unsigned char)*kind);
+    for (size_t length; kind != nullptr && islower((unsigned char)*kind);
          kind += length + (kind[length] == '|')) {
         length = strcspn(kind, "|");
         if (matches(l, kind, length)) return true;
@@ -165,7 +165,7 @@ static bool look_up_word(struct lookup l, const char *word) {
     l.distance = strlen(l.word) < 6 ? 2 : 3;
     look_up_terms(&l);
     for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++) look_up_flag(&l, flag);
-    for (const struct grammar_row *row = grammar_words; row->pattern != NULL; row++)
+    for (const struct grammar_row *row = grammar_words; row->pattern != nullptr; row++)
         look_up_form(&l, row, &has_heading);
     for (int form = FORM_NONE + 1; form < FORM_COUNT; form++)
         look_up_form(&l, &grammar_table[form], &has_heading);

@@ -13,7 +13,7 @@ void explanation_suggest_word(const char *word, struct text *out);
 /* Prints the pattern of the form, its example and its meaning. */
 void explanation_print_form(const struct grammar_row *row);
 /* Several arguments of one kind have names of their own in the patterns, but a reader needs only the
- * kind. Returns NULL if the name is that of the kind. */
+ * kind. Returns nullptr if the name is that of the kind. */
 const char *explanation_argument_kind(const char *name, size_t length);
 
 #endif

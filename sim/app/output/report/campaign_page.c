@@ -16,7 +16,7 @@
 static void write_text(FILE *out, const char *before, struct json_object *value,
                        const char *after) {
     const char *text = json_text(value);
-    if (text != NULL && text[0] != 0) {
+    if (text != nullptr && text[0] != 0) {
         fputs(before, out);
         page_add_html(out, text);
         fputs(after, out);
@@ -30,7 +30,7 @@ static bool find_report(const struct campaign_page *page, struct json_object *ro
     const char *report = json_member_text(row, "report");
     char path[PATH_MAX];
     bool is_found = false;
-    for (size_t i = 0; report != NULL && !is_found && i < sizeof places / sizeof places[0]; i++) {
+    for (size_t i = 0; report != nullptr && !is_found && i < sizeof places / sizeof places[0]; i++) {
         snprintf(path, sizeof path, "%s/%s", places[i], report);
         is_found = path_from(page->site, path, link, PATH_MAX);
     }
@@ -84,7 +84,7 @@ static void write_signatures(FILE *out, const struct campaign_page *page) {
         write_example(out, page, row);
         fputs("</div></article>\n", out);
     }
-    if (page->gallery != NULL)
+    if (page->gallery != nullptr)
         fprintf(out, "<p><a href=\"%s\">All scenarios of the directory</a></p>\n", page->gallery);
     fputs("</section>\n", out);
 }
@@ -138,7 +138,7 @@ bool campaign_page_save(const struct campaign_page *page, struct store_error *er
         return false;
     }
     FILE *out = store_open(&store, path, STORE_OVERVIEW, error);
-    if (out == NULL) return false;
+    if (out == nullptr) return false;
     write_page(out, page);
     return store_close(&store, out, true, error);
 }

@@ -27,7 +27,7 @@ struct record {
 };
 
 static void begin_row(struct record *r, const char *signature, const char *status, uint64_t seeds) {
-    json_begin_object(&r->json, NULL);
+    json_begin_object(&r->json, nullptr);
     json_put_string(&r->json, "signature", signature);
     json_put_string(&r->json, "status", status);
     json_put_uint(&r->json, "seeds", seeds);
@@ -36,19 +36,19 @@ static void begin_row(struct record *r, const char *signature, const char *statu
 static void put_example(struct record *r, const char *signature) {
     const struct finding_row *e = finding_table_find(r->groups, signature);
     char report[PATH_MAX];
-    if (e == NULL) return;
+    if (e == nullptr) return;
     json_put_string(&r->json, "message", e->message);
     json_put_string(&r->json, "cause", e->cause);
     json_put_string(&r->json, "again", e->again);
-    if (e->report != NULL && path_from(r->directory, e->report, report, sizeof report))
+    if (e->report != nullptr && path_from(r->directory, e->report, report, sizeof report))
         json_put_string(&r->json, "report", report);
-    char *actions = e->scenario != NULL ? finding_actions(e->scenario) : NULL;
+    char *actions = e->scenario != nullptr ? finding_actions(e->scenario) : nullptr;
     json_put_string(&r->json, "scenario", actions);
     free(actions);
 }
 
 static bool is_compared(const struct differential *d, const char *signature) {
-    for (size_t i = 0; d != NULL && i < d->count; i++)
+    for (size_t i = 0; d != nullptr && i < d->count; i++)
         if (strcmp(d->rows[i].signature, signature) == 0 && !differential_is_empty(&d->rows[i]))
             return true;
     return false;
@@ -76,7 +76,7 @@ static void put_compared(struct record *r, const struct differential *d, enum di
 }
 
 static void record_known(struct record *r, const struct known_list *list) {
-    for (size_t i = 0; list != NULL && i < list->count; i++) {
+    for (size_t i = 0; list != nullptr && i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
         if (e->count == 0) continue;
         begin_row(r, e->name, "known", e->count);
@@ -86,12 +86,12 @@ static void record_known(struct record *r, const struct known_list *list) {
 }
 
 static void put_signatures(struct record *r, const struct summary *s) {
-    const struct differential *d = s != NULL ? s->differential : NULL;
+    const struct differential *d = s != nullptr ? s->differential : nullptr;
     json_begin_array(&r->json, "signatures");
     put_failed(r, d);
-    for (enum diff_status status = 0; d != NULL && status < DIFF_COUNT; status++)
+    for (enum diff_status status = 0; d != nullptr && status < DIFF_COUNT; status++)
         put_compared(r, d, status);
-    if (s != NULL) record_known(r, s->campaign->known);
+    if (s != nullptr) record_known(r, s->campaign->known);
     json_close(&r->json);
 }
 
@@ -107,7 +107,7 @@ static void put_buffer(struct json_writer *w, const char *key, struct output_buf
 static void put_caveats(struct json_writer *w, struct output_buffer *b) {
     static const char hint[] = " (see -v)";
     char *text = output_buffer_end(b);
-    for (char *at = text; (at = strstr(at, hint)) != NULL;)
+    for (char *at = text; (at = strstr(at, hint)) != nullptr;)
         memmove(at, at + strlen(hint), strlen(at + strlen(hint)) + 1);
     json_put_string(w, "caveats", text);
     free(text);
@@ -117,7 +117,7 @@ static void put_verdict(struct json_writer *w, const struct summary *s, const st
     struct output_buffer b;
     json_put_bool(w, "has_failed", v->code != EXIT_PASSED);
     FILE *out = output_buffer_begin(&b);
-    if (s != NULL) last_line_print_counts(out, v);
+    if (s != nullptr) last_line_print_counts(out, v);
     else fputs("No shard has finished", out);
     put_buffer(w, "verdict", &b);
     out = output_buffer_begin(&b);
@@ -147,7 +147,7 @@ static void record_faults(struct json_writer *w, const struct tally *t) {
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         uint64_t count = 0;
         for (enum coverage_point p = rows[i].first; p <= rows[i].last; p++) count += t->counts[p];
-        json_begin_object(w, NULL);
+        json_begin_object(w, nullptr);
         json_put_string(w, "name", rows[i].name);
         json_put_uint(w, "count", count);
         json_close(w);
@@ -179,10 +179,10 @@ bool campaign_record_save(const char *directory, const struct summary *summary,
     struct store store;
     char path[PATH_MAX];
     FILE *out = store_open(&store, path_of(directory, path), STORE_SUMMARY, error);
-    if (out == NULL) return false;
-    struct record r = {json_begin_line(out, NULL), directory, groups};
+    if (out == nullptr) return false;
+    struct record r = {json_begin_line(out, nullptr), directory, groups};
     put_verdict(&r.json, summary, verdict);
-    if (summary != NULL) put_totals(&r.json, summary, verdict);
+    if (summary != nullptr) put_totals(&r.json, summary, verdict);
     put_signatures(&r, summary);
     json_end_line(&r.json);
     return store_close(&store, out, true, error);
@@ -195,18 +195,18 @@ bool campaign_record_exists(const char *directory) {
 }
 
 struct json_object *campaign_record_load(const char *directory, struct store_error *error) {
-    char path[PATH_MAX], *text = NULL;
+    char path[PATH_MAX], *text = nullptr;
     size_t capacity = 0;
     FILE *in = fopen(path_of(directory, path), "r");
     snprintf(error->text, sizeof error->text, "cannot read %.200s: %s", path,
-             in == NULL ? strerror(errno) : "it is truncated or malformed");
-    if (in == NULL) return NULL;
+             in == nullptr ? strerror(errno) : "it is truncated or malformed");
+    if (in == nullptr) return nullptr;
     const ssize_t size = getdelim(&text, &capacity, 0, in);
     fclose(in);
     size_t end;
-    struct json_object *record = size > 0 ? json_parse(text, (size_t)size, &end) : NULL;
+    struct json_object *record = size > 0 ? json_parse(text, (size_t)size, &end) : nullptr;
     free(text);
-    if (json_object_object_get_ex(record, "verdict", NULL)) return record;
+    if (json_object_object_get_ex(record, "verdict", nullptr)) return record;
     json_object_put(record);
-    return NULL;
+    return nullptr;
 }

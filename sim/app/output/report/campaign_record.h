@@ -10,13 +10,13 @@
 
 struct json_object;
 
-/* `summary` is NULL for a merge in which no shard has finished. The directory must exist. */
+/* `summary` is nullptr for a merge in which no shard has finished. The directory must exist. */
 bool campaign_record_save(const char *directory, const struct summary *summary,
                           const struct finding_table *groups, const struct verdict *verdict,
                           struct store_error *error);
 
 bool campaign_record_exists(const char *directory);
-/* Returns a tree for json_object_put(), or NULL if the record is unreadable or malformed. */
+/* Returns a tree for json_object_put(), or nullptr if the record is unreadable or malformed. */
 struct json_object *campaign_record_load(const char *directory, struct store_error *error);
 
 #endif

@@ -19,7 +19,7 @@ void gallery_guide_read(struct gallery_guide *g, const char *directory) {
     *g = (struct gallery_guide){0};
     snprintf(path, sizeof path, "%s/gallery.txt", directory);
     g->text = text_file_read(path, GUIDE_MAX, &size, &problem);
-    if (g->text == NULL) {
+    if (g->text == nullptr) {
         if (errno != ENOENT && errno != ENOTDIR) warning_print("input", "%s: %s", path, cause);
         return;
     }
@@ -45,7 +45,7 @@ size_t gallery_guide_place(const struct gallery_guide *g, const char *name, size
 
 const char *gallery_guide_about(const struct gallery_guide *g, const char *name) {
     size_t length = strlen(name), place = gallery_guide_place(g, name, length);
-    if (place == SIZE_MAX) return NULL;
+    if (place == SIZE_MAX) return nullptr;
     const char *words = g->text + place + length;
     return words + strspn(words, " ");
 }

@@ -22,7 +22,7 @@ void gallery_guide_free(struct gallery_guide *g);
 
 /* The place of the line that begins with that name; SIZE_MAX: there is none. */
 size_t gallery_guide_place(const struct gallery_guide *g, const char *name, size_t length);
-/* Returns the text after the name, or NULL if the name is not listed. */
+/* Returns the text after the name, or nullptr if the name is not listed. */
 const char *gallery_guide_about(const struct gallery_guide *g, const char *name);
 
 #endif

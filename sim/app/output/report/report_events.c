@@ -28,18 +28,18 @@ struct event_report {
     } writer;
 };
 
-/* The callbacks of a writer. `end` may be NULL. */
+/* The callbacks of a writer. `end` may be nullptr. */
 struct event_format {
     void (*begin)(struct event_report *r, FILE *out);
     void (*emit)(void *context, const struct cluster *c, const struct report_event *event);
     bool (*end)(struct event_report *r, const char *verdict);
 };
 
-/* The last lines of the report, or NULL if nothing has failed. The check that fires may be what
+/* The last lines of the report, or nullptr if nothing has failed. The check that fires may be what
  * a scenario expects. */
 static const char *verdict_of(const struct report_about *about, char *text, size_t size) {
-    if (!about->has_failed && about->check == NULL) return NULL;
-    snprintf(text, size, "%s: %s", about->check != NULL ? about->check : about->outcome,
+    if (!about->has_failed && about->check == nullptr) return nullptr;
+    snprintf(text, size, "%s: %s", about->check != nullptr ? about->check : about->outcome,
              about->text);
     return text;
 }
@@ -58,13 +58,13 @@ static bool write_events(const struct event_format *format, struct event_report 
     r->format = format;
     r->out = out;
     event_source_begin(&r->source, emit, r);
-    if (run->run.scenario != NULL)
+    if (run->run.scenario != nullptr)
         r->source.names = (struct operation_names){job_name_of, run->run.scenario};
     format->begin(r, out);
     if (fflush(out) != 0) return output_fail("cannot write the report: %s", strerror(errno));
     if (!report_run_replay(run, &r->source.observer, &about)) return false;
     if (r->error != 0) return output_fail("cannot write the report: %s", strerror(r->error));
-    if (format->end != NULL && !format->end(r, verdict_of(&about, verdict, sizeof verdict)))
+    if (format->end != nullptr && !format->end(r, verdict_of(&about, verdict, sizeof verdict)))
         return false;
     if (fflush(out) == 0 && !ferror(out)) return true;
     return output_fail("cannot write the report: %s", strerror(errno));
@@ -75,15 +75,15 @@ static bool save_events(const struct event_format *format, enum store_kind kind,
     struct store store;
     struct store_error error;
     struct event_report *r = shared_memory_new(sizeof *r);
-    if (r == NULL) {
+    if (r == nullptr) {
         os_error_print("record the events");
         return false;
     }
     FILE *out = store_open(&store, path, kind, &error);
-    bool is_complete = out != NULL && write_events(format, r, run, out);
+    bool is_complete = out != nullptr && write_events(format, r, run, out);
     shared_memory_free(r, sizeof *r);
-    if (out != NULL && store_close(&store, out, is_complete, &error)) return true;
-    if (out == NULL || is_complete) output_remark("%s", error.text); /* Otherwise it was printed. */
+    if (out != nullptr && store_close(&store, out, is_complete, &error)) return true;
+    if (out == nullptr || is_complete) output_remark("%s", error.text); /* Otherwise it was printed. */
     return false;
 }
 
@@ -122,30 +122,30 @@ static bool end_drawing(struct event_report *r, const char *verdict) {
     return mermaid_end(&r->writer.mermaid, verdict);
 }
 
-/* The content of the file, with a final 0; NULL: it cannot be read. */
+/* The content of the file, with a final 0; nullptr: it cannot be read. */
 static char *read_back(FILE *file) {
     long size = ftell(file);
-    if (size < 0 || fseek(file, 0, SEEK_SET) != 0) return NULL;
+    if (size < 0 || fseek(file, 0, SEEK_SET) != 0) return nullptr;
     char *text = calloc((size_t)size + 1, 1);
-    if (text == NULL || fread(text, 1, (size_t)size, file) == (size_t)size) return text;
+    if (text == nullptr || fread(text, 1, (size_t)size, file) == (size_t)size) return text;
     free(text);
-    return NULL;
+    return nullptr;
 }
 
 /* The process of the run writes to a file, since it shares no other stream. */
 char *report_draw(struct report_run *run) {
     static const struct event_format format = {begin_mermaid, mermaid_write_event, end_drawing};
     struct event_report *r = shared_memory_new(sizeof *r);
-    if (r == NULL) return NULL;
+    if (r == nullptr) return nullptr;
     FILE *file = tmpfile();
-    char *text = file != NULL && write_events(&format, r, run, file) ? read_back(file) : NULL;
-    if (file != NULL) (void)fclose(file);
+    char *text = file != nullptr && write_events(&format, r, run, file) ? read_back(file) : nullptr;
+    if (file != nullptr) (void)fclose(file);
     shared_memory_free(r, sizeof *r);
     return text;
 }
 
 bool report_shiviz(struct report_run *run, const char *path) {
-    static const struct event_format format = {begin_shiviz, shiviz_write_event, NULL};
+    static const struct event_format format = {begin_shiviz, shiviz_write_event, nullptr};
     return save_events(&format, STORE_SHIVIZ, run, path);
 }
 bool report_perfetto(struct report_run *run, const char *path) {
@@ -154,10 +154,10 @@ bool report_perfetto(struct report_run *run, const char *path) {
 }
 const char *report_raft_trace_refusal(const struct report_run *run) {
     return node_level(run->run.impl) >= LEVEL_LOG
-               ? NULL
+               ? nullptr
                : "each line of raft-trace has the node's log and commit index, which needs level 2";
 }
 bool report_raft_trace(struct report_run *run, const char *path) {
-    static const struct event_format format = {begin_raft_trace, raft_trace_write_event, NULL};
+    static const struct event_format format = {begin_raft_trace, raft_trace_write_event, nullptr};
     return save_events(&format, STORE_RAFT_TRACE, run, path);
 }

@@ -10,9 +10,9 @@ bool report_shiviz(struct report_run *run, const char *path);
 bool report_perfetto(struct report_run *run, const char *path);
 bool report_raft_trace(struct report_run *run, const char *path);
 
-/* Returns a Mermaid sequence diagram that the caller frees, or NULL if the run is too long. */
+/* Returns a Mermaid sequence diagram that the caller frees, or nullptr if the run is too long. */
 char *report_draw(struct report_run *run);
-/* Returns why the run has no trace in that format, or NULL. */
+/* Returns why the run has no trace in that format, or nullptr. */
 const char *report_raft_trace_refusal(const struct report_run *run);
 
 #endif

@@ -13,7 +13,7 @@ struct report_format {
     enum store_kind kind;
     /* Writes the report to the file. Returns false after printing why. */
     bool (*write)(struct report_run *run, const char *path);
-    /* Returns why the format cannot show the run, or NULL if it can. NULL: it can show any run. */
+    /* Returns why the format cannot show the run, or nullptr if it can. nullptr: it can show any run. */
     const char *(*refusal)(const struct report_run *run);
 };
 
@@ -21,7 +21,7 @@ struct report_format {
 extern const struct report_format report_formats[];
 extern const size_t report_format_count;
 
-/* NULL: there is no such format. */
+/* nullptr: there is no such format. */
 const struct report_format *report_format_find(const char *name);
 
 #endif

@@ -40,14 +40,14 @@ struct site {
 
 static char *head_of(const struct scenario *s, enum form form, const char *otherwise) {
     const struct statement *statement = scenario_find(s, form);
-    return strdup(statement == NULL ? otherwise : scenario_text(s, statement->name));
+    return strdup(statement == nullptr ? otherwise : scenario_text(s, statement->name));
 }
 
 static char *covers_of(const struct scenario *s) {
     const struct statement *covers = scenario_find(s, FORM_COVERS);
     char words[4096] = "";
     struct text text = text_begin(words, sizeof words);
-    for (uint32_t i = 0; covers != NULL && i < covers->item_count; i++)
+    for (uint32_t i = 0; covers != nullptr && i < covers->item_count; i++)
         text_add(&text, "%s ", scenario_text(s, scenario_items(s, covers)[i].name));
     return strdup(words);
 }
@@ -61,13 +61,13 @@ static bool read_entry(const struct site *site, const char *file, const struct s
     const char *slash = strrchr(name, '/');
     *out = (struct gallery_item){.file = strdup(file),
                                  .path = strdup(path),
-                                 .group = strndup(name, slash == NULL ? 0 : (size_t)(slash - name)),
+                                 .group = strndup(name, slash == nullptr ? 0 : (size_t)(slash - name)),
                                  .name = strdup(name),
                                  .title = head_of(scenario, FORM_TITLE, name),
                                  .reference = head_of(scenario, FORM_REFERENCE, ""),
                                  .covers = covers_of(scenario)};
-    return out->file != NULL && out->path != NULL && out->group != NULL && out->name != NULL &&
-           out->title != NULL && out->reference != NULL && out->covers != NULL;
+    return out->file != nullptr && out->path != nullptr && out->group != nullptr && out->name != nullptr &&
+           out->title != nullptr && out->reference != nullptr && out->covers != nullptr;
 }
 
 /* On success the caller frees the scenario, from which the run borrows. */
@@ -131,14 +131,14 @@ static int compare_entries(const void *a, const void *b, void *guide) {
 static bool read_entries(struct site *site) {
     struct file_list list;
     char *directory = strdup(site->input->directory);
-    bool is_listed = directory != NULL && file_list_make(&list, &directory, 1);
+    bool is_listed = directory != nullptr && file_list_make(&list, &directory, 1);
     free(directory);
     if (!is_listed) {
         os_error_print("list the scenarios");
         return false;
     }
     site->entries = calloc(list.count, sizeof *site->entries);
-    bool is_good = site->entries != NULL;
+    bool is_good = site->entries != nullptr;
     for (size_t i = 0; i < list.count && is_good; i++) is_good = add_entry(site, list.paths[i]);
     file_list_free(&list);
     gallery_guide_read(&site->guide, site->input->directory);
@@ -150,17 +150,17 @@ static bool read_entries(struct site *site) {
 /* ---- a page ---- */
 
 static char *draw_picture(const struct picture *picture) {
-    char *text = NULL;
+    char *text = nullptr;
     size_t size;
     FILE *out = open_memstream(&text, &size);
-    if (out == NULL) return NULL;
+    if (out == nullptr) return nullptr;
     picture_write(out, picture);
     fclose(out);
     return text;
 }
 
 static struct page_link link_to(const struct site *site, size_t i) {
-    if (i >= site->count) return (struct page_link){NULL, NULL};
+    if (i >= site->count) return (struct page_link){nullptr, nullptr};
     return (struct page_link){site->entries[i].path, site->entries[i].title};
 }
 
@@ -195,7 +195,7 @@ static bool write_entry(struct site *site, size_t i) {
     path_beside(entry->file, ".html", beside, sizeof beside);
     const bool is_copied =
         !report.run.has_node && !report.run.has_seed && html_report_has_shrunk_run(beside);
-    const bool is_saved = html_report_save(&report, is_copied ? NULL : path) &&
+    const bool is_saved = html_report_save(&report, is_copied ? nullptr : path) &&
                           (!is_copied || copy_page(beside, path));
     if (report.run.has_kept_page) note_kept_page(path);
     scenario_free(&scenario);
@@ -223,7 +223,7 @@ static bool write_index(const struct site *site) {
                                             .picture = s->picture};
     }
     const char *about = gallery_guide_about(&site->guide, ".");
-    struct gallery gallery = {.title = about != NULL ? "Raft by example" : site->input->directory,
+    struct gallery gallery = {.title = about != nullptr ? "Raft by example" : site->input->directory,
                               .about = about,
                               .entries = entries,
                               .count = site->count,
@@ -234,9 +234,9 @@ static bool write_index(const struct site *site) {
     char path[PATH_MAX];
     snprintf(path, sizeof path, "%s/%s", site->input->output, site->input->index);
     FILE *out = store_open(&store, path, STORE_GALLERY, &error);
-    if (out != NULL) gallery_write(out, &gallery);
+    if (out != nullptr) gallery_write(out, &gallery);
     free(entries);
-    return (out != NULL && store_close(&store, out, true, &error)) ||
+    return (out != nullptr && store_close(&store, out, true, &error)) ||
            output_fail("--output: %s", error.text);
 }
 
@@ -260,7 +260,7 @@ enum exit_code report_gallery(const struct gallery_input *input) {
     bool is_read = read_entries(&site) && site.count > 0 && may_write_all(&site);
     bool is_good = is_read;
     if (is_read) site.picture = shared_memory_new(sizeof *site.picture);
-    is_good = is_good && site.picture != NULL;
+    is_good = is_good && site.picture != nullptr;
     for (size_t i = 0; i < site.count && is_good && !interrupt_signal; i++)
         is_good = write_entry(&site, i);
     is_good = is_good && !interrupt_signal && write_index(&site);

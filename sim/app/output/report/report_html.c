@@ -55,23 +55,23 @@ static void leave_gap(struct timeline *t, uint64_t steps, const struct violation
 
 static const char *title_of(const struct shrink_input *run, char *text, size_t size) {
     const struct statement *title =
-        run->scenario != NULL ? scenario_find(run->scenario, FORM_TITLE) : NULL;
-    const char *words = title != NULL ? scenario_text(run->scenario, title->name) : run->title;
+        run->scenario != nullptr ? scenario_find(run->scenario, FORM_TITLE) : nullptr;
+    const char *words = title != nullptr ? scenario_text(run->scenario, title->name) : run->title;
     struct text t = text_begin(text, size);
     text_add(&t, "%.199s", words);
-    if (run->scenario == NULL) option_values_print(&run->config.options, ", ", &t);
+    if (run->scenario == nullptr) option_values_print(&run->config.options, ", ", &t);
     return text;
 }
 
 /* The first replay measures the length of the run, and draws the picture if there is one. */
 static bool record_view(struct report_run *r, struct picture *picture, struct view *view) {
     struct report_about *about = &view->about;
-    if (picture != NULL) picture_begin(picture);
-    if (!report_run_replay(r, picture != NULL ? &picture->source.observer : NULL, about))
+    if (picture != nullptr) picture_begin(picture);
+    if (!report_run_replay(r, picture != nullptr ? &picture->source.observer : nullptr, about))
         return false;
     view->timeline = shared_memory_new(sizeof *view->timeline);
     about->machines = shared_memory_new(sizeof *about->machines);
-    if (view->timeline == NULL || about->machines == NULL) {
+    if (view->timeline == nullptr || about->machines == nullptr) {
         os_error_print("record the timeline");
         return false;
     }
@@ -81,7 +81,7 @@ static bool record_view(struct report_run *r, struct picture *picture, struct vi
     if (v->is_found)
         view->timeline->end_step = about->step = v->harm.kind != HARM_NONE ? v->harm.step : v->step;
     leave_gap(view->timeline, about->step, &about->violation);
-    if (r->run.scenario != NULL) {
+    if (r->run.scenario != nullptr) {
         view->timeline->names = (struct operation_names){job_name_of, r->run.scenario};
         view->timeline->line_of = line_of;
         view->timeline->line_context = r;
@@ -103,7 +103,7 @@ static void free_view(struct view *view) {
 static void set_replay(const char *program, const char *file, struct view *view) {
     static char directory[PATH_MAX];
     struct text replay = text_begin(view->replay, sizeof view->replay);
-    if (file == NULL) return;
+    if (file == nullptr) return;
     text_add_quoted(&replay, program);
     text_add(&replay, " replay ");
     text_add_quoted(&replay, file);
@@ -114,7 +114,7 @@ static void set_replay(const char *program, const char *file, struct view *view)
 }
 
 static void add_option(struct text *command, const char *option, const char *value) {
-    if (value == NULL) return;
+    if (value == nullptr) return;
     text_add(command, " %s ", option);
     text_add_quoted(command, value);
 }
@@ -122,7 +122,7 @@ static void add_option(struct text *command, const char *option, const char *val
 /* The options of the command line beside the file. The name of a node includes its machine. */
 static void add_options(const struct html_report *r, struct view *view) {
     const struct common_options *o = r->run.options;
-    if (o == NULL) return;
+    if (o == nullptr) return;
     size_t length = strlen(view->replay);
     struct text replay = text_begin(view->replay + length, sizeof view->replay - length);
     if (r->run.has_node && !node_facts(r->run.run.impl)->is_program) {
@@ -152,13 +152,13 @@ static bool save_page(struct html_report *r, const char *path, const struct page
     if (r->run.has_kept_page) return true;
     FILE *out = store_open(&store, path, STORE_REPORT, &error);
     bool is_saved =
-        out != NULL && store_close(&store, out, page_write(out, runs, count, r->place), &error);
+        out != nullptr && store_close(&store, out, page_write(out, runs, count, r->place), &error);
     return is_saved || output_fail("%s", error.text);
 }
 
 static bool read_shrunk(const char *text, struct scenario *scenario) {
     static struct scenario_errors errors;
-    if (text == NULL) return false;
+    if (text == nullptr) return false;
     if (scenario_parse(text, strlen(text), scenario, &errors)) return true;
     fprintf(stderr, "raftsim: cannot parse the shrunk scenario: line %u: %s\n",
             errors.items[0].line, errors.items[0].text);
@@ -172,13 +172,13 @@ static bool record_scenario(const struct html_report *r, const struct scenario *
     run.run.scenario = scenario;
     run.run.seed = setup_seed(scenario);
     run.run.impl = impl;
-    return record_view(&run, NULL, view);
+    return record_view(&run, nullptr, view);
 }
 
 /* A replay knows nothing of the search for the harm, and takes the line `kept` for the user's choice of a rule. */
 static void copy_search(const struct signature *shrunk, struct report_about *about) {
     struct violation *v = &about->violation;
-    if (shrunk == NULL || !v->is_found || v->message != shrunk->violation.message) return;
+    if (shrunk == nullptr || !v->is_found || v->message != shrunk->violation.message) return;
     const uint64_t step = v->harm.step;
     v->needs_harm = shrunk->violation.needs_harm;
     v->harm = shrunk->violation.harm;
@@ -196,11 +196,11 @@ static bool record_rule(const struct html_report *r, enum check_id check, struct
     const struct embedded_text *example = rule_scenarios;
     struct scenario scenario;
     const char *path = check_table[check].example;
-    if (path == NULL || r->place != NULL) return false; /* A gallery has its own examples. */
+    if (path == nullptr || r->place != nullptr) return false; /* A gallery has its own examples. */
     while (strcmp(example->name, path) != 0) example++;
     if (!scenario_parse(example->text, strlen(example->text), &scenario, &errors)) return false;
     bool is_recorded =
-        record_scenario(r, &scenario, correct != NULL ? correct : r->run.run.impl, view) &&
+        record_scenario(r, &scenario, correct != nullptr ? correct : r->run.run.impl, view) &&
         !view->about.has_failed;
     scenario_free(&scenario);
     return is_recorded;
@@ -212,11 +212,11 @@ static bool record_rule(const struct html_report *r, enum check_id check, struct
 static bool is_comparable(const struct node_impl *impl, const char *check) {
     const struct node_pair *pair = node_pair_find(impl);
     enum check_id id;
-    if (check == NULL || !check_find(check, &id)) return false;
-    if (pair != NULL && (id == CHECK_CONTRACT || (CHECK_OF_MACHINES >> id & 1))) return false;
-    const struct node_impl *node = pair != NULL ? pair->node : impl;
+    if (check == nullptr || !check_find(check, &id)) return false;
+    if (pair != nullptr && (id == CHECK_CONTRACT || (CHECK_OF_MACHINES >> id & 1))) return false;
+    const struct node_impl *node = pair != nullptr ? pair->node : impl;
     const struct mutant *mutant = mutant_find(node->name);
-    return mutant != NULL && mutant->stepped_name != NULL &&
+    return mutant != nullptr && mutant->stepped_name != nullptr &&
            node_find(mutant->stepped_name) == node;
 }
 
@@ -249,13 +249,13 @@ bool html_report_save(struct html_report *r, const char *path) {
         add_run(runs, &count, PAGE_ORIGINAL, original);
         const struct scenario *shortest = is_shrunk ? &scenario : r->run.run.scenario;
         const char *check = original->about.check;
-        bool is_compared = shortest != NULL && correct != NULL && is_comparable(impl, check);
+        bool is_compared = shortest != nullptr && correct != nullptr && is_comparable(impl, check);
         if (is_compared && record_scenario(r, shortest, correct, reference))
             add_run(runs, &count, PAGE_REFERENCE, reference);
-        if (check != NULL && record_rule(r, original->about.violation.check, rule))
+        if (check != nullptr && record_rule(r, original->about.violation.check, rule))
             add_run(runs, &count, PAGE_RULE, rule);
-        snprintf(r->outcome, sizeof r->outcome, "%s", check != NULL ? check : "");
-        is_saved = path == NULL || save_page(r, path, runs, count);
+        snprintf(r->outcome, sizeof r->outcome, "%s", check != nullptr ? check : "");
+        is_saved = path == nullptr || save_page(r, path, runs, count);
     }
     for (size_t i = 0; i < RUNS_MAX; i++) free_view(&views[i]);
     if (is_shrunk) scenario_free(&scenario);
@@ -269,20 +269,20 @@ static bool shrink_run(const struct report_run *run, struct shrink_result *resul
     struct shrink_input input = run->run;
     struct report_about about = {0};
     struct report_run first = *run;
-    bool is_handwritten = run->run.scenario != NULL && !run->is_lenient;
+    bool is_handwritten = run->run.scenario != nullptr && !run->is_lenient;
     if (!run->may_shrink || is_handwritten) return true;
-    if (!report_run_replay(&first, NULL, &about)) return false;
+    if (!report_run_replay(&first, nullptr, &about)) return false;
     if (!about.has_failed) return true;
     input.budget = SHRINK_BUDGET;
     input.harm = HARM_IS_SOUGHT;
-    return shrink_and_save(&input, NULL, result);
+    return shrink_and_save(&input, nullptr, result);
 }
 
-/* A campaign saves the scenario beside the run. NULL: it is not there, or is another one. */
+/* A campaign saves the scenario beside the run. nullptr: it is not there, or is another one. */
 static const char *find_shrunk(const char *file, const struct shrink_result *r, char *path,
                                size_t size) {
     path_beside(file, ".scn", path, size);
-    return r->text != NULL && store_holds(path, STORE_SCENARIO, r->text, r->size) ? path : NULL;
+    return r->text != nullptr && store_holds(path, STORE_SCENARIO, r->text, r->size) ? path : nullptr;
 }
 
 bool report_html(struct report_run *run, const char *path) {

@@ -10,9 +10,9 @@
 struct html_report {
     struct report_run run;
     struct shrink_result shrunk;    /* Borrowed; it may have no text. */
-    const char *shrunk_file;        /* The file that holds it; NULL: none does. */
-    const struct page_place *place; /* In a gallery; NULL: the page stands alone. */
-    struct picture *picture;        /* In shared memory: gets the first events; or NULL. */
+    const char *shrunk_file;        /* The file that holds it; nullptr: none does. */
+    const struct page_place *place; /* In a gallery; nullptr: the page stands alone. */
+    struct picture *picture;        /* In shared memory: gets the first events; or nullptr. */
     bool keeps_fuller_page;         /* A page with more runs stays, and run.has_kept_page is set. */
     char outcome[64];               /* Set by html_report_save(): the check that has fired. */
 };

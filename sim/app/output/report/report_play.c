@@ -16,7 +16,7 @@ static bool save_play_page(const char *path, const char *title, const char *text
     struct store_error error;
     FILE *out = store_open(&store, path, STORE_PLAY, &error);
     bool is_saved =
-        out != NULL && store_close(&store, out, play_page_write(out, title, text), &error);
+        out != nullptr && store_close(&store, out, play_page_write(out, title, text), &error);
     return is_saved || output_fail("%s", error.text);
 }
 
@@ -24,7 +24,7 @@ static bool play_scenario(const struct scenario *s, const char *path) {
     const struct statement *title = scenario_find(s, FORM_TITLE);
     char *text = exit_if_null(scenario_to_text(s));
     bool is_saved = save_play_page(
-        path, title != NULL ? scenario_text(s, title->name) : "Untitled scenario", text);
+        path, title != nullptr ? scenario_text(s, title->name) : "Untitled scenario", text);
     free(text);
     return is_saved;
 }
@@ -34,7 +34,7 @@ static bool play_recording(const struct shrink_input *run, const char *path) {
     struct shrink_input input = *run;
     struct shrink_result recorded;
     input.is_recorded_only = input.is_explained = true;
-    bool is_saved = shrink_and_save(&input, NULL, &recorded) && recorded.text != NULL &&
+    bool is_saved = shrink_and_save(&input, nullptr, &recorded) && recorded.text != nullptr &&
                     save_play_page(path, input.title, recorded.text);
     shrink_result_free(&recorded);
     return is_saved;
@@ -45,7 +45,7 @@ const char *report_play_refusal(const struct report_run *run) {
     const struct node_impl *impl = run->run.impl;
     if (!impl->is_strict && machine_hash(node_machine(impl)) == 0 &&
         machine_hash(node_model(impl)) == 0)
-        return NULL;
+        return nullptr;
     return "--play runs the simulator in the browser, which cannot load a node or a state machine "
            "from a shared library or a program; omit --play for an HTML report of this run";
 }
@@ -57,6 +57,6 @@ bool report_play(struct report_run *run, const char *path) {
                            "again (in a checkout: './dev play FILE'), or omit --play",
                            path);
     /* The text does not say what options have changed. */
-    bool is_text = run->run.scenario != NULL && !run->has_seed && !run->has_node;
+    bool is_text = run->run.scenario != nullptr && !run->has_seed && !run->has_node;
     return is_text ? play_scenario(run->run.scenario, path) : play_recording(&run->run, path);
 }

@@ -28,23 +28,23 @@ static void take_violation(const struct violation *v, const struct description *
     about->check = check_table[v->check].name;
     about->violation = *v;
     const char *cause = advice_cause(v);
-    if (cause != NULL) snprintf(about->cause, sizeof about->cause, CAUSE_LABEL "%s", cause);
+    if (cause != nullptr) snprintf(about->cause, sizeof about->cause, CAUSE_LABEL "%s", cause);
 }
 
 static void describe_choices(const struct job_result *result, struct report_about *about) {
-    struct outcome_text text = outcome_describe(result->has_failed ? &result->outcome : NULL);
+    struct outcome_text text = outcome_describe(result->has_failed ? &result->outcome : nullptr);
     snprintf(about->outcome, sizeof about->outcome, "%s", text.outcome);
     snprintf(about->text, sizeof about->text, "%s", text.message);
 }
 
 static void describe_scenario(const struct job *job, const struct job_result *result,
                               struct report_about *about) {
-    struct batch_result batch = {.failure = result->has_failed ? result : NULL};
+    struct batch_result batch = {.failure = result->has_failed ? result : nullptr};
     struct scenario_report report = {.path = "", .job = job, .result = &batch};
     struct text text = text_begin(about->text, sizeof about->text);
     struct text outcome = text_begin(about->outcome, sizeof about->outcome);
     /* A violation may be what the scenario expects; it is what the report is about all the same. */
-    if (about->check != NULL) {
+    if (about->check != nullptr) {
         text_add(&outcome, "%s %s", violation_verdict(&about->violation), about->check);
         text_add(&text, "%s", result->play.violation.text);
         return;
@@ -61,7 +61,7 @@ static void describe_end(const struct job *job, const struct job_result *result,
     about->digest = end->result.digest;
     if (result->has_died) about->crashed_node = end->place.node;
     take_violation(&end->result.violation, &result->description, about);
-    if (job->scenario != NULL) describe_scenario(job, result, about);
+    if (job->scenario != nullptr) describe_scenario(job, result, about);
     else describe_choices(result, about);
 }
 
@@ -88,18 +88,18 @@ bool report_run_replay(struct report_run *r, struct observer *observer,
                        struct report_about *about) {
     struct job job = shrink_input_job(&r->run);
     struct fault_observer faults = {{observe_faults, observer}, .run = r};
-    job.conclude = node_takes_commands(job.impl) ? NULL : cite_faults;
-    job.observer = job.conclude != NULL ? &faults.observer : observer;
+    job.conclude = node_takes_commands(job.impl) ? nullptr : cite_faults;
+    job.observer = job.conclude != nullptr ? &faults.observer : observer;
     job.machines = about->machines;
     /* If a crash is expected, the expectations are skipped, so that the report shows that crash. */
-    if (job.scenario != NULL && !r->is_lenient && scenario_find(job.scenario, FORM_DEATH) == NULL)
+    if (job.scenario != nullptr && !r->is_lenient && scenario_find(job.scenario, FORM_DEATH) == nullptr)
         job.verdict = JOB_AS_WRITTEN;
-    const bool has_harm = job.scenario != NULL && about->violation.harm.kind != HARM_NONE;
+    const bool has_harm = job.scenario != nullptr && about->violation.harm.kind != HARM_NONE;
     if (has_harm) job = scenario_harm_job(&job, job.first);
     if (has_harm) job.observer = observer;
     r->result = shared_memory_new(sizeof *r->result);
-    const bool is_played = r->result != NULL && job_run_shared(&job, r->result);
-    if (is_played && !has_harm && job.scenario != NULL) scenario_harm_add(&job, r->result);
+    const bool is_played = r->result != nullptr && job_run_shared(&job, r->result);
+    if (is_played && !has_harm && job.scenario != nullptr) scenario_harm_add(&job, r->result);
     if (is_played && !has_harm) describe_end(&job, r->result, about);
     if (!is_played) os_error_print("replay the run");
     shared_memory_free(r->result, sizeof *r->result);

@@ -12,7 +12,7 @@ struct report_run {
     struct shrink_input run;    /* The choices or the scenario. */
     const char *program, *file; /* For the replay command: both as they were typed. */
     const struct common_options
-        *options;            /* Those of `raftsim report`; NULL: a campaign writes it. */
+        *options;            /* Those of `raftsim report`; nullptr: a campaign writes it. */
     bool has_node, has_seed; /* The node or the seed replaces that of a scenario. */
     bool is_lenient;         /* Statements that are impossible in the current state are skipped. */
     bool may_shrink;         /* An HTML report also shows the shrunk failure. */

@@ -17,8 +17,8 @@ Test(way_out, only_a_harmless_warning_with_a_safe_design_names_its_option) {
         const bool has_design = m == MESSAGE_STALE_LEASE || m == MESSAGE_VOTE_WITHIN_LEASE ||
                                 m == MESSAGE_PREVOTE_WITHIN_LEASE ||
                                 m == MESSAGE_VOTE_FOR_STALE_LOG;
-        cr_assert_eq(option != NULL, has_design, "%s", message_table[m].id);
-        if (option == NULL) continue;
+        cr_assert_eq(option != nullptr, has_design, "%s", message_table[m].id);
+        if (option == nullptr) continue;
         cr_expect_null(ignored_parse(&ignored, option + strlen("--ignore ")), "%s", line);
         cr_expect(ignored_has(&ignored, &v), "%s", line);
 

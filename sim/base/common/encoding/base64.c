@@ -1,7 +1,6 @@
 /* base64.c - three bytes are four characters. */
 #include "base64.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 static const char alphabet[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
@@ -38,7 +37,7 @@ const char *base64_decode(const char *at, char *out, size_t *size) {
         }
         *size = length + count * 3 / 4;
         if (count == 0) return at;
-        if (count == 1 || (count < 4 && (at[count] != '=' || at[3] != '='))) return NULL;
+        if (count == 1 || (count < 4 && (at[count] != '=' || at[3] != '='))) return nullptr;
         out[length] = (char)(bits >> 16);
         out[length + 1] = (char)(bits >> 8);
         out[length + 2] = (char)bits;

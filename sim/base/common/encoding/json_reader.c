@@ -11,23 +11,23 @@
 /* The parser is not strict, because that mode of json-c 0.18 rejects all text beyond ASCII. */
 struct json_object *json_parse(const char *text, size_t size, size_t *end) {
     static struct json_tokener *parser;
-    if (parser == NULL) {
+    if (parser == nullptr) {
         /* The default hash function calls getrandom(), which may be that of a simulated node. */
         json_global_set_string_hash(JSON_C_STR_HASH_PERLLIKE);
         parser = json_tokener_new();
     }
-    if (parser == NULL) shortage_exit("parse JSON");
+    if (parser == nullptr) shortage_exit("parse JSON");
     json_tokener_reset(parser);
     errno = 0;
     /* At a zero byte, json-c would return the innermost value as if it were the whole. */
     const size_t length = strnlen(text, size < INT_MAX ? size : INT_MAX);
     struct json_object *value = json_tokener_parse_ex(parser, text, (int)length);
-    if (value == NULL && errno == ENOMEM) shortage_exit("parse JSON");
+    if (value == nullptr && errno == ENOMEM) shortage_exit("parse JSON");
     *end = json_tokener_get_parse_end(parser);
-    if (value == NULL || json_object_is_type(value, json_type_object)) return value;
+    if (value == nullptr || json_object_is_type(value, json_type_object)) return value;
     json_object_put(value);
     *end = 0;
-    return NULL;
+    return nullptr;
 }
 
 struct json_object *json_member(struct json_object *object, const char *name) {
@@ -36,7 +36,7 @@ struct json_object *json_member(struct json_object *object, const char *name) {
 
 struct lh_entry *json_members(struct json_object *object) {
     const struct lh_table *table = json_object_get_object(object);
-    return table != NULL ? table->head : NULL;
+    return table != nullptr ? table->head : nullptr;
 }
 
 size_t json_length(struct json_object *array) {
@@ -44,7 +44,7 @@ size_t json_length(struct json_object *array) {
 }
 
 struct json_object *json_element(struct json_object *array, size_t index) {
-    return index < json_length(array) ? json_object_array_get_idx(array, index) : NULL;
+    return index < json_length(array) ? json_object_array_get_idx(array, index) : nullptr;
 }
 
 bool json_number(struct json_object *value, uint64_t *out) {
@@ -68,7 +68,7 @@ bool json_is_true(struct json_object *value) {
 }
 
 const char *json_text(struct json_object *value) {
-    return json_object_is_type(value, json_type_string) ? json_object_get_string(value) : NULL;
+    return json_object_is_type(value, json_type_string) ? json_object_get_string(value) : nullptr;
 }
 
 const char *json_member_text(struct json_object *object, const char *name) {
@@ -77,7 +77,7 @@ const char *json_member_text(struct json_object *object, const char *name) {
 
 char *json_member_copy(struct json_object *object, const char *name) {
     const char *text = json_member_text(object, name);
-    if (text == NULL) return NULL;
+    if (text == nullptr) return nullptr;
     const size_t size = strlen(text) + 1;
-    return memcpy(shortage_realloc(NULL, size, "read JSON"), text, size);
+    return memcpy(shortage_realloc(nullptr, size, "read JSON"), text, size);
 }

@@ -11,8 +11,8 @@
 char *text_file_read_bytes(const char *path, size_t size_max, size_t *size, struct text *problem) {
     enum { KIB = 1024, MIB = KIB * KIB };
     FILE *in = fopen(path, "re");
-    char *bytes = NULL;
-    int error = in == NULL ? errno : 0;
+    char *bytes = nullptr;
+    int error = in == nullptr ? errno : 0;
     *size = 0;
     for (size_t capacity = 4 * (size_t)KIB; error == 0 && !feof(in); capacity *= 2) {
         if (capacity > size_max) capacity = size_max + 1;
@@ -21,14 +21,14 @@ char *text_file_read_bytes(const char *path, size_t size_max, size_t *size, stru
         bytes[*size] = 0;
         error = ferror(in) ? errno : *size > size_max ? EFBIG : 0;
     }
-    if (in != NULL) fclose(in);
+    if (in != nullptr) fclose(in);
     if (error == 0) return bytes;
     free(bytes);
     if (error != EFBIG) text_add(problem, "%s", strerror(error));
     else if (size_max >= MIB) text_add(problem, "the file is larger than %zu MiB", size_max / MIB);
     else text_add(problem, "the file is larger than %zu KiB", size_max / KIB);
     errno = error;
-    return NULL;
+    return nullptr;
 }
 
 bool text_file_is_utf8(const char *text, size_t size, struct text *problem) {
@@ -44,10 +44,10 @@ bool text_file_is_utf8(const char *text, size_t size, struct text *problem) {
 
 char *text_file_read(const char *path, size_t size_max, size_t *size, struct text *problem) {
     char *text = text_file_read_bytes(path, size_max, size, problem);
-    if (text == NULL || text_file_is_utf8(text, *size, problem)) return text;
+    if (text == nullptr || text_file_is_utf8(text, *size, problem)) return text;
     free(text);
     errno = EILSEQ;
-    return NULL;
+    return nullptr;
 }
 
 struct text_lines text_lines_begin(const char *text, size_t size) {
@@ -72,9 +72,9 @@ bool text_is_typographic(const char *at) {
 
 char *text_trim(char *text) {
     static const char blanks[] = " \t";
-    if (text == NULL) return NULL;
+    if (text == nullptr) return nullptr;
     text += strspn(text, blanks);
-    for (size_t end = strlen(text); end > 0 && strchr(blanks, text[end - 1]) != NULL;)
+    for (size_t end = strlen(text); end > 0 && strchr(blanks, text[end - 1]) != nullptr;)
         text[--end] = 0;
     return text;
 }

@@ -6,7 +6,7 @@
 #include "base/common/text.h"
 
 /* Returns the bytes of the file and a final 0, which the caller frees. If it is unreadable, has more
- * than `size_max` bytes or is not such text, this returns NULL, and adds the cause to `problem`. errno
+ * than `size_max` bytes or is not such text, this returns nullptr, and adds the cause to `problem`. errno
  * is then that of the system, EFBIG or EILSEQ. */
 char *text_file_read(const char *path, size_t size_max, size_t *size, struct text *problem);
 
@@ -27,7 +27,7 @@ struct text_lines text_lines_begin(const char *text, size_t size);
 /* Returns false, and keeps the last line, at the end of the text. */
 bool text_lines_next(struct text_lines *lines);
 
-/* Removes the spaces and tabs around the text, in place. NULL stays NULL. */
+/* Removes the spaces and tabs around the text, in place. nullptr stays nullptr. */
 char *text_trim(char *text);
 
 /* True at a no-break space, or at a blank, dash or quote of U+2000 to U+203F, as word processors write them. */

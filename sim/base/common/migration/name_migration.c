@@ -10,31 +10,31 @@ static const struct renaming {
 } settings[] = {{"dice", "node-seed"}, {"beyond-promise", "excess-corruption"}, {0}},
   choices[] = {{"damage", "corrupt"}, {0}};
 
-/* Returns NULL if the name has not changed. */
+/* Returns nullptr if the name has not changed. */
 static const char *find(const struct renaming *table, const char *name, size_t length) {
-    for (const struct renaming *r = table; r->former != NULL; r++)
+    for (const struct renaming *r = table; r->former != nullptr; r++)
         if (strlen(r->former) == length && memcmp(r->former, name, length) == 0) return r->present;
-    return NULL;
+    return nullptr;
 }
 
 const char *name_migrate_setting(const char *name) {
     const char *present = find(settings, name, strlen(name));
-    return present != NULL ? present : name;
+    return present != nullptr ? present : name;
 }
 
 const char *name_migrate_choice(const char *name) {
     const char *present = find(choices, name, strlen(name));
-    return present != NULL ? present : name;
+    return present != nullptr ? present : name;
 }
 
 void name_migrate_options(const char *options, struct text *out) {
     static const char set[] = "--set ";
-    for (const char *at; (at = strstr(options, set)) != NULL;) {
+    for (const char *at; (at = strstr(options, set)) != nullptr;) {
         at += strlen(set);
         const size_t length = strcspn(at, "= ");
         const char *present = find(settings, at, length);
-        text_add(out, "%.*s%s", (int)(at - options), options, present != NULL ? present : "");
-        options = present != NULL ? at + length : at;
+        text_add(out, "%.*s%s", (int)(at - options), options, present != nullptr ? present : "");
+        options = present != nullptr ? at + length : at;
     }
     text_add(out, "%s", options);
 }

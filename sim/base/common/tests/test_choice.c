@@ -58,7 +58,7 @@ static uint32_t next_counted(struct choices *c, enum choice_label label, uint16_
 Test(choice, labels_have_names_of_their_own) {
     for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) {
         const char *name = choice_label_name((enum choice_label)i);
-        cr_assert(name != NULL && name[0] != '\0', "label %u", i);
+        cr_assert(name != nullptr && name[0] != '\0', "label %u", i);
         cr_assert(choice_label_find(name) == i, "%s", name);
     }
     cr_assert(choice_label_find("los") == CHOICE_LABEL_COUNT);
@@ -91,7 +91,7 @@ static bool is_near(uint64_t hits, uint64_t draws, uint64_t num) {
 static uint64_t count_hits(uint64_t seed, uint32_t probabilities, uint32_t bound) {
     struct choice_probabilities table = all_probabilities(probabilities);
     struct choices c;
-    choices_random(&c, seed, &table, NULL);
+    choices_random(&c, seed, &table, nullptr);
     uint64_t hits = 0;
     for (uint32_t i = 0; i < DRAWS; i++) {
         uint32_t value =
@@ -127,8 +127,8 @@ Test(choice, random_covers_all_answers_alike) {
                                     half = all_probabilities(1u << 31);
         uint64_t uniform_hits[40] = {0}, half_hits[40] = {0};
         struct choices a, b;
-        choices_random(&a, bound, &uniform, NULL);
-        choices_random(&b, bound, &half, NULL);
+        choices_random(&a, bound, &uniform, nullptr);
+        choices_random(&b, bound, &half, nullptr);
         for (uint32_t i = 0; i < DRAWS; i++) {
             uniform_hits[choice_take(&a, CHOICE_EVENT, 0, bound)]++;
             half_hits[choice_take(&b, CHOICE_EVENT, 0, bound)]++;
@@ -149,9 +149,9 @@ Test(choice, random_same_seed_same_stream) {
         struct choice_probabilities probabilities = mixed_probabilities(&random);
         probabilities.by_label[CHOICE_LATENCY] = CHOICE_UNIFORM;
         struct choices a, b, other;
-        choices_random(&a, seed, &probabilities, NULL);
-        choices_random(&b, seed, &probabilities, NULL);
-        choices_random(&other, seed + 1, &probabilities, NULL);
+        choices_random(&a, seed, &probabilities, nullptr);
+        choices_random(&b, seed, &probabilities, nullptr);
+        choices_random(&other, seed + 1, &probabilities, nullptr);
         uint32_t equal = 0;
         for (uint32_t i = 0; i < 500; i++) {
             struct choice choice = any_choice(&random);
@@ -177,7 +177,7 @@ Test(choice, recording_changes_no_answer) {
         struct choice_probabilities probabilities = mixed_probabilities(&random);
         struct choice_list list = {.items = items, .capacity = CHOICE_COUNT};
         struct choices silent, recorded;
-        choices_random(&silent, seed, &probabilities, NULL);
+        choices_random(&silent, seed, &probabilities, nullptr);
         choices_random(&recorded, seed, &probabilities, &list);
         size_t expected = 0;
         for (uint32_t i = 0; i < CHOICE_COUNT; i++) {
@@ -256,7 +256,7 @@ Test(choice, phases_change_probabilities_at_their_steps) {
     for (int has_record = 0; has_record < 2; has_record++) {
         struct choice_list list = {0};
         struct choices c;
-        choices_random(&c, 7, &probabilities, has_record ? &list : NULL);
+        choices_random(&c, 7, &probabilities, has_record ? &list : nullptr);
         for (uint32_t step = 0; step < 30; step++) {
             choices_reach(&c, step);
             cr_assert(choice_take(&c, CHOICE_LOSS, 0, 2) == (step / 10 == 1), "step %u", step);
@@ -264,7 +264,7 @@ Test(choice, phases_change_probabilities_at_their_steps) {
         cr_assert(list.count == (has_record ? 30 : 0));
     }
     struct choices liveness;
-    choices_random(&liveness, 7, &probabilities, NULL);
+    choices_random(&liveness, 7, &probabilities, nullptr);
     choice_end_faults(&liveness);
     choices_reach(&liveness, 15);
     cr_assert(choice_take(&liveness, CHOICE_LOSS, 0, 2) == 0);
@@ -282,7 +282,7 @@ static void record_some(struct choices *c, uint64_t seed, struct choice *items) 
         struct choice choice = any_choice(&seed);
         ask(c, &choice);
     }
-    c->record = NULL;
+    c->record = nullptr;
 }
 
 static void check_replay(const struct choice *items, const char *source) {
@@ -306,7 +306,7 @@ Test(choice, replay_answers_as_recorded) {
         uint8_t bytes[REPLAYED];
         for (uint32_t i = 0; i < REPLAYED; i++) bytes[i] = (uint8_t)random_below(&random, 256);
         struct choices c;
-        choices_random(&c, seed, &probabilities, NULL);
+        choices_random(&c, seed, &probabilities, nullptr);
         choice_ask_all(&c); /* A source that records asks for every label, too. */
         record_some(&c, seed, items);
         check_replay(items, "random");

@@ -34,6 +34,6 @@ Test(json_reader, values_keep_their_types) {
     cr_assert_null(json_element(tree, 0));
     cr_assert_null(json_members(json_member(tree, "list")));
     cr_assert_null(json_member(json_member(tree, "list"), "max"));
-    cr_assert_null(json_members(NULL));
+    cr_assert_null(json_members(nullptr));
     json_object_put(tree);
 }

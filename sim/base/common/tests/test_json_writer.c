@@ -14,17 +14,17 @@ static const char sample[] =
     "\"open\":[false]}\n";
 
 static void write_sample(struct json_writer *w) {
-    json_begin_object(w, NULL);
+    json_begin_object(w, nullptr);
     json_begin_object(w, "empty");
     json_close(w);
     json_begin_array(w, "list");
-    json_begin_array(w, NULL);
+    json_begin_array(w, nullptr);
     json_close(w);
-    json_put_uint(w, NULL, UINT64_MAX);
-    json_begin_object(w, NULL);
-    json_put_string(w, "a\"b", NULL);
+    json_put_uint(w, nullptr, UINT64_MAX);
+    json_begin_object(w, nullptr);
+    json_put_string(w, "a\"b", nullptr);
     json_close(w);
-    json_put_bool(w, NULL, true);
+    json_put_bool(w, nullptr, true);
     json_close(w);
     json_put_double(w, "time", 0.25, 3);
     json_put_double(w, "nan", NAN, 3);
@@ -32,13 +32,13 @@ static void write_sample(struct json_writer *w) {
     json_put_lines(w, "lines", "a\n\nb\n");
     json_put_raw(w, "raw", "%g", 1e6);
     json_begin_array(w, "open");
-    json_put_bool(w, NULL, false);
+    json_put_bool(w, nullptr, false);
     json_end_line(w);
 }
 
 /* A stream gets commas between values, and none between records. */
 Test(json_writer, writes_records_to_a_stream) {
-    char *out = NULL;
+    char *out = nullptr;
     size_t size;
     FILE *file = open_memstream(&out, &size);
     struct json_writer w = json_begin_line(file, "first");
@@ -66,7 +66,7 @@ Test(json_writer, a_small_buffer_is_cut) {
 static const char *encode(const char *string, bool is_in_html) {
     static char out[128];
     struct text t = text_begin(out, sizeof out);
-    json_put_string(&(struct json_writer){.text = &t, .is_in_html = is_in_html}, NULL, string);
+    json_put_string(&(struct json_writer){.text = &t, .is_in_html = is_in_html}, nullptr, string);
     return out;
 }
 
@@ -96,8 +96,8 @@ Test(json_writer, the_reader_reads_any_string_back) {
             char line[64];
             size_t length = (size_t)snprintf(line, sizeof line, "{\"a\":%s}", json), end;
             struct json_object *tree = json_parse(line, length, &end);
-            const char *back = end == length ? json_member_text(tree, "a") : NULL;
-            if (back == NULL || ((first | second) < 0x80 && strcmp(back, string) != 0))
+            const char *back = end == length ? json_member_text(tree, "a") : nullptr;
+            if (back == nullptr || ((first | second) < 0x80 && strcmp(back, string) != 0))
                 cr_assert_fail("bytes %02x %02x: %s", first, second, json);
             json_object_put(tree);
         }
@@ -108,7 +108,7 @@ Test(json_writer, kept_bytes_are_read_back_unchanged) {
     for (int i = 1; i < 256; i++) every[i - 1] = (char)i;
     struct text t = text_begin(line, sizeof line);
     struct json_writer w = {.text = &t, .keeps_bytes = true};
-    json_begin_object(&w, NULL);
+    json_begin_object(&w, nullptr);
     json_put_string(&w, "name", every);
     json_close(&w);
     size_t end;

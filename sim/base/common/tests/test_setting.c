@@ -64,7 +64,7 @@ static void expect_rejected(const char *name, const char *value) {
     struct text t = text_begin(valid, sizeof valid);
     setting_print_valid(config_find(name), &t);
     cr_expect(!apply(name, value, &s), "%s=%s", name, value);
-    cr_expect(strstr(problem, name) != NULL && strstr(problem, valid) != NULL, "%s", problem);
+    cr_expect(strstr(problem, name) != nullptr && strstr(problem, valid) != nullptr, "%s", problem);
     cr_expect(count_assigned(&s) == 0 && memcmp(&s.config, &before.config, sizeof s.config) == 0);
 }
 
@@ -88,7 +88,7 @@ Test(setting, malformed_values_are_rejected_by_every_setting) {
                                          "18446744073710s",
                                          "1.0000000001s",
                                          "2ms..1ms"};
-    for (const struct config_field *field = config_fields; field->name != NULL; field++)
+    for (const struct config_field *field = config_fields; field->name != nullptr; field++)
         for (size_t i = 0; i < sizeof values / sizeof values[0]; i++)
             expect_rejected(field->name, values[i]);
 }

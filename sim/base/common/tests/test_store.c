@@ -80,10 +80,10 @@ Test(store, a_slow_reader_of_a_named_pipe_gets_all_bytes) {
         _exit(fread(bytes, 1, sizeof bytes, in) == sizeof bytes ? 0 : 1);
     }
     cr_assert(store_begin(&store, path, STORE_JUNIT, &error)); /* This waits for the reader. */
-    sigaction(SIGALRM, &(struct sigaction){.sa_handler = ignore_signal}, NULL);
-    setitimer(ITIMER_REAL, &(struct itimerval){{0, 1000}, {0, 1000}}, NULL);
+    sigaction(SIGALRM, &(struct sigaction){.sa_handler = ignore_signal}, nullptr);
+    setitimer(ITIMER_REAL, &(struct itimerval){{0, 1000}, {0, 1000}}, nullptr);
     cr_expect(store_file(path, STORE_JUNIT, bytes, sizeof bytes, &error), "%s", error.text);
-    setitimer(ITIMER_REAL, &(struct itimerval){0}, NULL);
+    setitimer(ITIMER_REAL, &(struct itimerval){0}, nullptr);
     cr_expect(store_commit(&store, &error));
     int status = -1;
     waitpid(reader, &status, 0);

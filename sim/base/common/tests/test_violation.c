@@ -18,7 +18,7 @@ static const char *signature(const struct violation *v) {
 static const char *json(void (*put)(struct json_writer *, const char *, const struct violation *),
                         const struct violation *v) {
     struct text t = text_begin(output, sizeof output);
-    put(&(struct json_writer){.text = &t}, NULL, v);
+    put(&(struct json_writer){.text = &t}, nullptr, v);
     return output;
 }
 
@@ -75,7 +75,7 @@ Test(violation, every_template_renders) {
         "0123456789012345678901234567890123456789...";
     for (int i = 0; i < MESSAGE_COUNT; i++) {
         struct violation v = violation_make((enum message_id)i, 1, &fields);
-        cr_expect(v.field_count > 0 && strpbrk(v.text, "{}[]") == NULL, "%s", v.text);
+        cr_expect(v.field_count > 0 && strpbrk(v.text, "{}[]") == nullptr, "%s", v.text);
         cr_expect_lt(strlen(v.text), sizeof v.text - 1, "%s", v.text);
     }
 }
@@ -95,7 +95,7 @@ Test(violation, every_wording_names_known_fields_and_fits) {
             text_add(&t, "%.*s", (int)strcspn(at, "}") + 1, at);
             cr_expect_not_null(strstr(known, name), "%s in %s", name, m->id);
             const char *again = strstr(at + 1, name), *end = strstr(at, WORDING_SEPARATOR);
-            if (again == NULL || (end != NULL && again > end)) count++;
+            if (again == nullptr || (end != nullptr && again > end)) count++;
             cr_expect_leq(count, VIOLATION_FIELDS_MAX, "%s", m->id);
         }
     }

@@ -29,7 +29,7 @@ static void grow(struct key_map *map) {
 
 void *key_map_find(const struct key_map *map, struct map_key key, size_t size) {
     const uint32_t slot = map->keys.count > 0 ? *slot_of(map, &key) : 0;
-    return slot != 0 ? (char *)map->records.items + (slot - 1) * size : NULL;
+    return slot != 0 ? (char *)map->records.items + (slot - 1) * size : nullptr;
 }
 
 void *key_map_at(struct key_map *map, struct map_key key, size_t size) {

@@ -14,7 +14,7 @@ struct key_map {
     struct sparse_array slots;         /* Each is 0, or one more than a position in those two. */
 };
 
-/* Returns the record, or NULL. It is valid until a record is added. */
+/* Returns the record, or nullptr. It is valid until a record is added. */
 void *key_map_find(const struct key_map *map, struct map_key key, size_t size);
 /* The same, but it adds a record of zeros if there is none. */
 void *key_map_at(struct key_map *map, struct map_key key, size_t size);

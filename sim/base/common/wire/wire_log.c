@@ -32,7 +32,7 @@ void wire_log_free(struct wire_log *log) {
 
 struct wire_entry *wire_log_add_entries(struct wire_log *log, struct wire_message *m) {
     m->first_entry = log->entries.count;
-    if (m->entry_count == 0) return NULL;
+    if (m->entry_count == 0) return nullptr;
     sparse_array_at(&log->entries, m->first_entry + m->entry_count - 1, sizeof(struct wire_entry));
     return (struct wire_entry *)log->entries.items + m->first_entry;
 }
@@ -73,7 +73,7 @@ void wire_log_mark_if_relayed(struct wire_log *log, wire_id id) {
     struct wire_message *m = (struct wire_message *)log->messages.items + id;
     m->is_relayed =
         wire_is_of_leader(m) &&
-        key_map_find(&log->arrived, contents_at(log, m, m->source), sizeof(bool)) != NULL;
+        key_map_find(&log->arrived, contents_at(log, m, m->source), sizeof(bool)) != nullptr;
 }
 
 static void add_entry(struct text *t, const char *before, uint64_t term, uint64_t index) {

@@ -5,8 +5,6 @@
 #ifndef WIRE_LOG_H
 #define WIRE_LOG_H
 
-#include <stdbool.h>
-
 #include "base/common/sparse_array.h"
 #include "base/common/text.h"
 #include "key_map.h"

@@ -19,7 +19,7 @@
 #include "tool_files.h"
 
 static bool is_prepared, has_library, confines_children;
-static _Thread_local bool is_confined, is_loading;
+static thread_local bool is_confined, is_loading;
 
 static void confine_thread(void) {
     if (!is_confined) restriction_apply(false);
@@ -38,7 +38,7 @@ static pthread_t start_thread(void *(*run)(void *), void *context) {
     pthread_attr_setstacksize(&attributes, STACK_SIZE);
     const int error = pthread_create(&thread, &attributes, run, context);
     pthread_attr_destroy(&attributes);
-    pthread_sigmask(SIG_SETMASK, &blocked, NULL);
+    pthread_sigmask(SIG_SETMASK, &blocked, nullptr);
     errno = error;
     if (error != 0 && !os_fail("pthread_create")) subprocess_fail();
     return thread;
@@ -48,8 +48,8 @@ static pthread_t start_thread(void *(*run)(void *), void *context) {
 
 /* A library that dies while it loads has no finding, which would explain a refused call. */
 static void explain_failed_load(void) {
-    const char *advice = is_loading ? limit_advice(limit_of_error(errno)) : NULL;
-    if (advice != NULL) dprintf(STDERR_FILENO, "raftsim: cannot load the library: %s\n", advice);
+    const char *advice = is_loading ? limit_advice(limit_of_error(errno)) : nullptr;
+    if (advice != nullptr) dprintf(STDERR_FILENO, "raftsim: cannot load the library: %s\n", advice);
     is_loading = false;
 }
 
@@ -69,7 +69,7 @@ static void end_by_exit(int status, void *unused) {
 /* The destructors of the libraries follow this one, and may write the files of tools. A function that is registered now
  * follows them all. */
 __attribute__((destructor)) static void register_end(void) {
-    if (is_prepared) on_exit(end_by_exit, NULL);
+    if (is_prepared) on_exit(end_by_exit, nullptr);
 }
 
 /* After any other end, the temporary directory is removed a moment later. */
@@ -78,8 +78,8 @@ static void catch_ends(void) {
     const struct sigaction action = {.sa_handler = end_by_signal, .sa_flags = SA_ONSTACK};
     for (size_t i = 0; i < sizeof signals / sizeof signals[0]; i++) {
         struct sigaction former;
-        sigaction(signals[i], NULL, &former);
-        if (former.sa_handler == SIG_DFL) sigaction(signals[i], &action, NULL);
+        sigaction(signals[i], nullptr, &former);
+        if (former.sa_handler == SIG_DFL) sigaction(signals[i], &action, nullptr);
     }
     atexit(explain_failed_load);
 }
@@ -90,7 +90,7 @@ static void confine_destructors(void) {
         void *symbol;
         void (*call)(void);
     } leak_check = {dlsym(RTLD_DEFAULT, "__lsan_do_leak_check")};
-    if (!is_confined && leak_check.symbol != NULL) leak_check.call();
+    if (!is_confined && leak_check.symbol != nullptr) leak_check.call();
     confine_thread();
 }
 
@@ -98,7 +98,7 @@ static void confine_destructors(void) {
 
 static void *try_restriction(void *result) {
     *(struct restriction *)result = restriction_apply(false);
-    return NULL;
+    return nullptr;
 }
 
 static void warn(const struct os_error *error, const char *freedom, const char *mechanism) {
@@ -117,10 +117,10 @@ void confine_prepare(void) {
     temporary_begin();
     catch_ends();
     tool_files_begin();
-    if (subprocess_heartbeat() != NULL) return;
+    if (subprocess_heartbeat() != nullptr) return;
     struct restriction trial;
     address_space_share_heap();
-    pthread_join(start_thread(try_restriction, &trial), NULL);
+    pthread_join(start_thread(try_restriction, &trial), nullptr);
     warn(&trial.landlock, "change real files", "Landlock");
     warn(&trial.seccomp, "use real sockets and change the attributes of files", "seccomp");
 }
@@ -162,7 +162,7 @@ void confine_call(void (*work)(void *context), void *context) {
         deputy.is_started = true;
         sem_init(&deputy.has_work, 0, 0);
         sem_init(&deputy.is_done, 0, 0);
-        pthread_detach(start_thread(run_deputy, NULL));
+        pthread_detach(start_thread(run_deputy, nullptr));
     }
     sigset_t all;
     sigfillset(&all);
@@ -171,7 +171,7 @@ void confine_call(void (*work)(void *context), void *context) {
     deputy.context = context;
     sem_post(&deputy.has_work);
     while (sem_wait(&deputy.is_done) != 0) continue;
-    pthread_sigmask(SIG_SETMASK, &deputy.blocked, NULL);
+    pthread_sigmask(SIG_SETMASK, &deputy.blocked, nullptr);
 }
 
 /* ---- libraries and programs ---- */
@@ -189,7 +189,7 @@ void confine_children(void) { confines_children = true; }
 
 void confine_load(void (*load)(void *context), void *context) {
     has_library = confines_children = true;
-    if (loader == CONFINE_LOADER_CALLER || subprocess_heartbeat() != NULL) confine_thread();
+    if (loader == CONFINE_LOADER_CALLER || subprocess_heartbeat() != nullptr) confine_thread();
     load_library = load;
     confine_call(load_watched, context);
     tool_files_add_libraries();

@@ -55,7 +55,7 @@ static struct os_error apply_landlock(long version, bool is_jvm) {
                              (version >= 3 ? ACCESS_TRUNCATE : 0);
     const int ruleset = (int)syscall(SYS_landlock_create_ruleset, &changes, sizeof changes, 0);
     if (ruleset < 0) return failure_of("landlock_create_ruleset");
-    for (const char *path = NULL; (path = argz_next(allowed, allowed_size, path)) != NULL;)
+    for (const char *path = nullptr; (path = argz_next(allowed, allowed_size, path)) != nullptr;)
         add_rule(ruleset, path, changes);
     if (is_jvm) add_rule(ruleset, "/tmp", LANDLOCK_ACCESS_FS_MAKE_SOCK);
     struct os_error error = {0};
@@ -191,7 +191,7 @@ struct restriction restriction_apply(bool is_jvm) {
     if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0)
         return (struct restriction){failure_of("prctl"), failure_of("prctl")};
     const long version =
-        syscall(SYS_landlock_create_ruleset, NULL, 0, LANDLOCK_CREATE_RULESET_VERSION);
+        syscall(SYS_landlock_create_ruleset, nullptr, 0, LANDLOCK_CREATE_RULESET_VERSION);
     const struct os_error landlock = apply_landlock(version, is_jvm);
     return (struct restriction){landlock, apply_filter(version >= 3, is_jvm)};
 }

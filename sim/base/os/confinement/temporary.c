@@ -34,10 +34,10 @@ __attribute__((constructor)) static void note_first_environment(void) {
 
 /* Go reads the array with which the process began. That cannot grow, so a new TMPDIR takes the place of the shell's PWD. */
 void temporary_set_variable(const char *name, const char *value) {
-    const bool is_new_tmpdir = strcmp(name, "TMPDIR") == 0 && getenv(name) == NULL;
+    const bool is_new_tmpdir = strcmp(name, "TMPDIR") == 0 && getenv(name) == nullptr;
     const char *displaced = is_new_tmpdir ? "PWD" : name;
     setenv(name, value, true);
-    for (char **at = first_environment; *at != NULL; at++)
+    for (char **at = first_environment; *at != nullptr; at++)
         if (strncmp(*at, displaced, strlen(displaced)) == 0 && (*at)[strlen(displaced)] == '=')
             *at = getenv(name) - strlen(name) - 1;
 }
@@ -60,7 +60,7 @@ static int deliver(const char *path, const struct stat *status, int type, struct
     const int from = open(path, O_RDONLY);
     const int to = store_make_directories(target) ? creat(target, 0666) : -1;
     ssize_t copied = -1;
-    while (to >= 0 && (copied = sendfile(to, from, NULL, INT_MAX)) > 0) continue;
+    while (to >= 0 && (copied = sendfile(to, from, nullptr, INT_MAX)) > 0) continue;
     if (copied < 0) fprintf(stderr, "raftsim: cannot write %s: %s\n", target, strerror(errno));
     close(from);
     close(to);
@@ -83,7 +83,7 @@ static void clean(void *unused) {
     sigaddset(&ends, SIGUSR2);
     setsid();
     prctl(PR_SET_PDEATHSIG, SIGUSR2);
-    while (getppid() == creator && sigwaitinfo(&ends, NULL) != SIGUSR1) continue;
+    while (getppid() == creator && sigwaitinfo(&ends, nullptr) != SIGUSR1) continue;
     nftw(outbox, deliver, DESCRIPTORS_MAX, FTW_PHYS);
     for (int i = 0; i < TRIALS_MAX && access(root, F_OK) == 0; i++) {
         if (i > 0) usleep(PAUSE_US);
@@ -101,9 +101,9 @@ void temporary_end(void) {
 
 static bool make_root(const char *parent) {
     char name[PATH_MAX];
-    return parent != NULL && parent[0] != 0 &&
+    return parent != nullptr && parent[0] != 0 &&
            snprintf(name, sizeof name, "%s/raftsim-XXXXXX", parent) < PATH_MAX &&
-           mkdtemp(name) != NULL && realpath(name, root) != NULL;
+           mkdtemp(name) != nullptr && realpath(name, root) != nullptr;
 }
 
 /* The child begins with all signals blocked, so that it loses none. */
@@ -116,34 +116,34 @@ void temporary_begin(void) {
         snprintf(outbox, sizeof outbox, "%s/outbox", root);
         cleaner = (struct subprocess){.work = clean,
                                       .progress = shared_memory_new(sizeof *cleaner.progress)};
-        if (cleaner.progress == NULL || !subprocess_start(&cleaner)) {
+        if (cleaner.progress == nullptr || !subprocess_start(&cleaner)) {
             rmdir(root);
             subprocess_fail();
         }
         restriction_allow(root);
         temporary_enter(false);
     }
-    pthread_sigmask(SIG_SETMASK, &blocked, NULL);
+    pthread_sigmask(SIG_SETMASK, &blocked, nullptr);
 }
 
 void temporary_enter(bool has_links) {
     char fresh[sizeof own_directory], target[sizeof own_directory + NAME_MAX + 1];
     snprintf(fresh, sizeof fresh, "%s/node-XXXXXX", root);
-    if (root[0] == 0 || mkdtemp(fresh) == NULL) return;
+    if (root[0] == 0 || mkdtemp(fresh) == nullptr) return;
     const int directory = open(fresh, O_RDONLY | O_CLOEXEC);
-    DIR *former = has_links ? opendir(own_directory) : NULL;
-    for (const struct dirent *e; former != NULL && (e = readdir(former)) != NULL;) {
+    DIR *former = has_links ? opendir(own_directory) : nullptr;
+    for (const struct dirent *e; former != nullptr && (e = readdir(former)) != nullptr;) {
         snprintf(target, sizeof target, "%s/%s", own_directory, e->d_name);
         if (symlinkat(target, directory, e->d_name) != 0) continue; /* As for "." and "..". */
     }
-    if (former != NULL) closedir(former);
+    if (former != nullptr) closedir(former);
     temporary_set_variable("TMPDIR", strcpy(own_directory, fresh));
     temporary_state_watch(own_directory, directory);
 }
 
 bool temporary_outbox_path(const char *path, char out[PATH_MAX]) {
     char here[PATH_MAX] = "";
-    if (root[0] == 0 || (path[0] != '/' && getcwd(here, sizeof here) == NULL)) return false;
+    if (root[0] == 0 || (path[0] != '/' && getcwd(here, sizeof here) == nullptr)) return false;
     return snprintf(out, PATH_MAX, "%s%s/%s", outbox, here, path) < PATH_MAX &&
            store_make_directories(out);
 }

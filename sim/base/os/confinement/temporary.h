@@ -10,7 +10,6 @@
 #define TEMPORARY_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 /* Creates the directory, allows changes in it, and starts that child. Without a writable place, there is no directory. */
 void temporary_begin(void);

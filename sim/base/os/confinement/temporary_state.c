@@ -41,11 +41,11 @@ static int compare(const void *a, const void *b) {
 
 static struct file *file_in(int watch, const char *name) {
     const size_t size = strlen(*path_of(watch)) + strlen(name) + sizeof "/";
-    struct file *key = shortage_realloc(NULL, sizeof *key + size, state_purpose);
+    struct file *key = shortage_realloc(nullptr, sizeof *key + size, state_purpose);
     *key = (struct file){.first_event = event_count};
     snprintf(key->path, size, "%s/%s", *path_of(watch), name);
     struct file **found = (struct file **)tsearch(key, &run_files, compare);
-    if (found == NULL) shortage_exit(state_purpose);
+    if (found == nullptr) shortage_exit(state_purpose);
     if (*found != key) free(key);
     return *found;
 }
@@ -54,12 +54,12 @@ static struct file *file_in(int watch, const char *name) {
 static void watch_tree(const char *path) {
     const uint32_t mask = IN_ACCESS | IN_MODIFY | IN_CLOSE_WRITE | IN_CREATE | IN_MOVED_TO;
     const int watch = inotify_add_watch(reports, path, mask | IN_ONLYDIR | IN_DONT_FOLLOW);
-    DIR *directory = watch >= 0 ? opendir(path) : NULL;
-    if (directory == NULL) return;
+    DIR *directory = watch >= 0 ? opendir(path) : nullptr;
+    if (directory == nullptr) return;
     if (watch - WATCHES_MAX > TOP_WATCH) inotify_rm_watch(reports, watch - WATCHES_MAX);
     *path_of(watch) =
         strcpy(shortage_realloc(*path_of(watch), strlen(path) + 1, state_purpose), path);
-    for (const struct dirent *e; (e = readdir(directory)) != NULL;)
+    for (const struct dirent *e; (e = readdir(directory)) != nullptr;)
         if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
             watch_tree(file_in(watch, e->d_name)->path);
     closedir(directory);
@@ -68,13 +68,13 @@ static void watch_tree(const char *path) {
 /* Returns the name of the file if a changed one was read. */
 static const char *take_report(const struct inotify_event *report, bool is_start) {
     struct file *f = file_in(report->wd, report->name);
-    if (report->mask & IN_ACCESS) return f->is_state ? basename(f->path) : NULL;
+    if (report->mask & IN_ACCESS) return f->is_state ? basename(f->path) : nullptr;
     if (report->mask & IN_ISDIR) watch_tree(f->path);
     else if (!(report->mask & IN_CLOSE_WRITE))
         f->is_state = !is_start && f->first_event < event_count;
     f->has_changed |= f->is_state;
     f->is_open = report->mask & IN_MODIFY;
-    return NULL;
+    return nullptr;
 }
 
 const char *temporary_state_after_event(bool is_start) {
@@ -91,12 +91,12 @@ const char *temporary_state_after_event(bool is_start) {
         watch_tree(top_path);
     }
     static alignas(struct inotify_event) char bytes[4096];
-    const char *state = NULL;
+    const char *state = nullptr;
     for (ssize_t size; reports >= 0 && (size = read(reports, bytes, sizeof bytes)) > 0;) {
         for (const char *at = bytes; at < bytes + size;) {
             const struct inotify_event *report = (const void *)at;
-            const char *name = report->len > 0 ? take_report(report, is_start) : NULL;
-            if (is_start && state == NULL) state = name;
+            const char *name = report->len > 0 ? take_report(report, is_start) : nullptr;
+            if (is_start && state == nullptr) state = name;
             at += sizeof *report + report->len;
         }
     }
@@ -113,7 +113,7 @@ void temporary_state_forget(void) {
     if (reports < 0) return;
     if (reading_process == getpid()) temporary_state_after_event(false);
     tdestroy(run_files, forget_file);
-    run_files = NULL;
+    run_files = nullptr;
     if (reading_process == getpid()) return;
     close(reports);
     reports = -1;

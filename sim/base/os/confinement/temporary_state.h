@@ -5,13 +5,11 @@
 #ifndef TEMPORARY_STATE_H
 #define TEMPORARY_STATE_H
 
-#include <stdbool.h>
-
 /* Watches this directory instead of any former one. It borrows the path, and owns the descriptor. */
 void temporary_state_watch(const char *path, int descriptor);
 /* Begins a new run. It deletes the changed files that are closed, because their state would otherwise reach that run. */
 void temporary_state_forget(void);
-/* Follows each event of a node. Returns the name of a file with state that a start has read, or NULL. */
+/* Follows each event of a node. Returns the name of a file with state that a start has read, or nullptr. */
 const char *temporary_state_after_event(bool is_start);
 
 #endif

@@ -9,7 +9,7 @@ FILE *temporary_stream_64(void) __asm__("tmpfile64");
 
 __attribute__((used)) FILE *temporary_stream(void) {
     const int file = memfd_create("tmpfile", 0);
-    return file >= 0 ? fdopen(file, "w+") : NULL;
+    return file >= 0 ? fdopen(file, "w+") : nullptr;
 }
 
 __attribute__((used)) FILE *temporary_stream_64(void) { return temporary_stream(); }

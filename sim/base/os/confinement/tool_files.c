@@ -24,7 +24,7 @@ extern const size_t preload_library_size;
 
 static const char *variable(const char *name, const char *fallback) {
     const char *value = getenv(name);
-    return value != NULL && value[0] != 0 ? value : fallback;
+    return value != nullptr && value[0] != 0 ? value : fallback;
 }
 
 /* The result is valid until the next call. */
@@ -33,7 +33,7 @@ __attribute__((format(printf, 1, 2))) static char *format(const char *pattern, .
     char *fresh;
     va_list arguments;
     va_start(arguments, pattern);
-    if (vasprintf(&fresh, pattern, arguments) < 0) exit_if_null(NULL);
+    if (vasprintf(&fresh, pattern, arguments) < 0) exit_if_null(nullptr);
     va_end(arguments);
     free(result);
     return result = fresh;
@@ -54,8 +54,8 @@ static void allow_file(const char *path) {
 
 /* gcov drops some leading directories of the name that was compiled in, and puts a prefix in their place. */
 static void allow_counters(const char *name) {
-    const long stripped = strtol(variable("GCOV_PREFIX_STRIP", "0"), NULL, 10);
-    for (long i = 0; i < stripped && strchr(name + 1, '/') != NULL; i++)
+    const long stripped = strtol(variable("GCOV_PREFIX_STRIP", "0"), nullptr, 10);
+    for (long i = 0; i < stripped && strchr(name + 1, '/') != nullptr; i++)
         name = strchr(name + 1, '/');
     char *path = format("%s%s", variable("GCOV_PREFIX", stripped > 0 ? "." : ""), name);
     if (store_make_directories(path)) allow_file(path);
@@ -66,15 +66,15 @@ static void find_words(const char *text, size_t size, const char *suffix, const 
                        void (*found)(const char *word)) {
     const char *const end = text + size;
     for (const char *at = text;
-         (at = memmem(at, (size_t)(end - at), suffix, strlen(suffix))) != NULL;) {
+         (at = memmem(at, (size_t)(end - at), suffix, strlen(suffix))) != nullptr;) {
         const char *begin = at;
         char word[PATH_MAX];
         at += strlen(suffix);
         while (begin > text && (uint8_t)(begin[-1] + 1) > ' ' &&
-               strchr(delimiters, begin[-1]) == NULL)
+               strchr(delimiters, begin[-1]) == nullptr)
             begin--;
         snprintf(word, sizeof word, "%.*s", (int)(at - begin), begin);
-        if (strlen(word) > strlen(suffix) && (at == end || strchr(delimiters, *at) != NULL))
+        if (strlen(word) > strlen(suffix) && (at == end || strchr(delimiters, *at) != nullptr))
             found(word);
     }
 }
@@ -93,10 +93,10 @@ static void allow_named_files(const char *path) {
     struct elf_image file;
     if (!elf_map(path, &file)) return;
     const ElfW(Shdr) *strings = elf_section_named(&file, ".rodata");
-    if (strings != NULL)
+    if (strings != nullptr)
         find_words(file.bytes + strings->sh_offset, strings->sh_size, ".gcda", "",
                    allow_absolute_counters);
-    else if (memmem(file.bytes, file.size, "java", strlen("java")) != NULL)
+    else if (memmem(file.bytes, file.size, "java", strlen("java")) != nullptr)
         allow_java_files(file.bytes, file.size);
     munmap(file.bytes, file.size);
 }
@@ -107,7 +107,7 @@ static int allow_files_of(struct dl_phdr_info *library, size_t size, void *unuse
     return 0;
 }
 
-void tool_files_add_libraries(void) { dl_iterate_phdr(allow_files_of, NULL); }
+void tool_files_add_libraries(void) { dl_iterate_phdr(allow_files_of, nullptr); }
 
 /* ---- tools that take their place from a variable ---- */
 
@@ -120,10 +120,10 @@ static void redirect(const char *name, const char *path) {
  * the option is blanked there, and replaced by a default. */
 static void redirect_log(const char *name) {
     static const char option[] = "log_path=";
-    char *at = getenv(name) != NULL ? strstr(getenv(name), option) : NULL, path[PATH_MAX],
+    char *at = getenv(name) != nullptr ? strstr(getenv(name), option) : nullptr, path[PATH_MAX],
          place[PATH_MAX];
     int length = 0;
-    if (at == NULL || (sscanf(at, "log_path=%*[\"']%4095[^\"']%*c%n", path, &length) != 1 &&
+    if (at == nullptr || (sscanf(at, "log_path=%*[\"']%4095[^\"']%*c%n", path, &length) != 1 &&
                        sscanf(at, "log_path=%4095[^:, ]%n", path, &length) != 1))
         return;
     if (strcmp(path, "stderr") == 0 || strcmp(path, "stdout") == 0 ||
@@ -136,7 +136,7 @@ static void redirect_log(const char *name) {
         void *symbol;
         void (*call)(const char *path);
     } set_path = {dlsym(RTLD_DEFAULT, "__sanitizer_set_report_path")};
-    if (set_path.symbol != NULL) set_path.call(place);
+    if (set_path.symbol != nullptr) set_path.call(place);
 }
 
 void tool_files_begin(void) {
@@ -146,16 +146,16 @@ void tool_files_begin(void) {
     for (size_t i = 0; i < sizeof devices / sizeof devices[0]; i++) restriction_allow(devices[i]);
     /* Semaphores and shared memory are files there, but so may be the user's project. */
     char here[PATH_MAX];
-    if (getcwd(here, sizeof here) == NULL || strncmp(here, "/dev/shm", strlen("/dev/shm")) != 0)
+    if (getcwd(here, sizeof here) == nullptr || strncmp(here, "/dev/shm", strlen("/dev/shm")) != 0)
         restriction_allow("/dev/shm");
     /* With %m, LLVM would add to the counts of an earlier command, which the outbox lacks and must not replace. */
     const char *profile = variable("LLVM_PROFILE_FILE", "default.profraw"),
                *base = basename(profile);
-    if (strstr(base, "%m") != NULL)
+    if (strstr(base, "%m") != nullptr)
         profile = format("%.*s%ld-%s", (int)(base - profile), profile, (long)getpid(), base);
     redirect("LLVM_PROFILE_FILE", profile);
     redirect("COVERAGE_FILE", variable("COVERAGE_FILE", ".coverage"));
-    if (variable("GOCOVERDIR", NULL) != NULL)
+    if (variable("GOCOVERDIR", nullptr) != nullptr)
         redirect("GOCOVERDIR", format("%s/", getenv("GOCOVERDIR")));
     redirect_log("ASAN_OPTIONS");
     redirect_log("LSAN_OPTIONS");
@@ -164,14 +164,14 @@ void tool_files_begin(void) {
 
 /* ---- programs ---- */
 
-/* Returns the path of a directory that only nodes use, or NULL if it is not writable. */
+/* Returns the path of a directory that only nodes use, or nullptr if it is not writable. */
 static const char *allow_cache(const char *parent, const char *name) {
     const char *home = variable("HOME", "/nonexistent");
-    char *path = parent != NULL ? format("%s/raftsim/%s/", parent, name)
+    char *path = parent != nullptr ? format("%s/raftsim/%s/", parent, name)
                                 : format("%s/.cache/raftsim/%s/", home, name);
-    if ((parent == NULL && access(home, F_OK) != 0) || !store_make_directories(path) ||
+    if ((parent == nullptr && access(home, F_OK) != 0) || !store_make_directories(path) ||
         access(path, W_OK) != 0)
-        return NULL;
+        return nullptr;
     restriction_allow(path);
     return path;
 }
@@ -181,18 +181,18 @@ static char bytecode[PATH_MAX];
 void tool_files_add_program(const char *path, bool is_jvm) {
     static const char *const java_variables[] = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS",
                                                  "_JAVA_OPTIONS"};
-    const char *caches = variable("XDG_CACHE_HOME", NULL);
+    const char *caches = variable("XDG_CACHE_HOME", nullptr);
     allow_named_files(path);
     for (size_t i = 0; i < sizeof java_variables / sizeof java_variables[0]; i++)
         allow_java_files(variable(java_variables[i], ""), strlen(variable(java_variables[i], "")));
-    const struct passwd *user = is_jvm ? getpwuid(geteuid()) : NULL;
-    if (user != NULL)
+    const struct passwd *user = is_jvm ? getpwuid(geteuid()) : nullptr;
+    if (user != nullptr)
         restriction_allow(format("/tmp/hsperfdata_%s", user->pw_name)); /* The counters for jps. */
     allow_cache(caches, "java-threads"); /* sdk/java/threads/java.sh builds its runtime there. */
     /* With a prefix, Python ignores the bytecode beside the sources, so it must be able to write its own. */
-    if (variable("PYTHONDONTWRITEBYTECODE", NULL) != NULL) return;
+    if (variable("PYTHONDONTWRITEBYTECODE", nullptr) != nullptr) return;
     const char *cache = allow_cache(variable("PYTHONPYCACHEPREFIX", caches), "python");
-    if (cache != NULL) snprintf(bytecode, sizeof bytecode, "%s", cache);
+    if (cache != nullptr) snprintf(bytecode, sizeof bytecode, "%s", cache);
 }
 
 /* The descriptor stays open, and the program's own children find the library through it too. */
@@ -211,7 +211,7 @@ static void preload(void) {
 
 /* The JVM ignores TMPDIR. The user's options follow, and so take precedence. */
 static void add_java_option(const char *option, const char *path) {
-    if (path != NULL && strchr(path, '"') == NULL)
+    if (path != nullptr && strchr(path, '"') == nullptr)
         setenv("JDK_JAVA_OPTIONS",
                format("%s=\"%s\" %s", option, path, variable("JDK_JAVA_OPTIONS", "")), true);
 }
@@ -222,7 +222,7 @@ void tool_files_enter_program(struct confined_program program) {
     if (bytecode[0] != 0) setenv("PYTHONPYCACHEPREFIX", bytecode, true);
     if (!program.has_simulated_disk) add_java_option("-Djava.io.tmpdir", getenv("TMPDIR"));
     if (temporary_outbox_path("hs_err_pid%p.log", report)) add_java_option("-XX:ErrorFile", report);
-    if (program.is_jvm || getenv("PYTHONPERFSUPPORT") != NULL)
+    if (program.is_jvm || getenv("PYTHONPERFSUPPORT") != nullptr)
         allow_file(format("/tmp/perf-%ld.map", (long)getpid()));
     if (!program.is_jvm) return;
     umask(S_IRWXG | S_IRWXO); /* jstack refuses a socket that others may use. */

@@ -6,8 +6,6 @@
 #ifndef TOOL_FILES_H
 #define TOOL_FILES_H
 
-#include <stdbool.h>
-
 struct confined_program {
     bool is_jvm;
     bool has_simulated_disk; /* Its library's file calls reach that disk, and not the real one. */

@@ -23,7 +23,7 @@ static const char *find_command(const char *line) {
     struct text t = text_begin(program, sizeof program);
     text_add_quoted(&t, program_invocation_name);
     text_add(&t, " ");
-    for (const char *at = line; (at = strstr(at, ": ")) != NULL;) {
+    for (const char *at = line; (at = strstr(at, ": ")) != nullptr;) {
         at += strspn(at, ": ");
         if (strncmp(at, program, t.length) == 0) return at;
     }
@@ -42,7 +42,7 @@ void line_wrap_print(FILE *out, const char *line, size_t indent, size_t width) {
     size_t column = 0;
     for (const char *at = line; *at != 0;) {
         const size_t gap = strspn(at, " ");
-        const char *word = at + gap, *mark = comment != NULL && at > comment ? "# " : "";
+        const char *word = at + gap, *mark = comment != nullptr && at > comment ? "# " : "";
         const size_t size = word == command ? strlen(word) : strcspn(word, " ");
         const size_t columns = columns_of(word, size), margin = indent + strlen(mark);
         /* A word that is too long for any row gains nothing from a new one. */

@@ -23,14 +23,14 @@ FILE *output_buffer_begin(struct output_buffer *b) {
 }
 
 char *output_buffer_end(struct output_buffer *b) {
-    return exit_if_null(fclose(b->stream) == 0 ? b->text : NULL);
+    return exit_if_null(fclose(b->stream) == 0 ? b->text : nullptr);
 }
 
 /* A nested item is indented by two columns, so a continuation needs more. */
 void output_buffer_print(struct output_buffer *b, FILE *out) {
     enum { CONTINUATION = 4 };
     char *text = output_buffer_end(b);
-    for (char *rest = text; rest != NULL && *rest != 0;) {
+    for (char *rest = text; rest != nullptr && *rest != 0;) {
         const char *line = strsep(&rest, "\n");
         line_wrap_print(out, line, strspn(line, " ") + CONTINUATION, line_wrap_width(out));
     }
@@ -38,7 +38,7 @@ void output_buffer_print(struct output_buffer *b, FILE *out) {
 }
 
 void output_unbroken(FILE *out, const char *label, const char *text) {
-    if (text == NULL) return;
+    if (text == nullptr) return;
     fputs(label, out);
     output_printable(out, text);
     fputc('\n', out);
@@ -53,7 +53,7 @@ void output_line(FILE *out, const char *label, const char *text) {
 
 void output_lines(FILE *out, const char *heading, const char *lines) {
     char line[1024];
-    if (lines == NULL || *lines == 0) return;
+    if (lines == nullptr || *lines == 0) return;
     fprintf(out, "  %s:\n", heading);
     while (*lines != 0) {
         size_t length = strcspn(lines, "\n");
@@ -82,8 +82,8 @@ void output_remark(const char *format, ...) {
 
 bool output_has_color(FILE *out) {
     const char *no_color = getenv("NO_COLOR"), *terminal = getenv("TERM");
-    bool is_dumb = terminal != NULL && strcmp(terminal, "dumb") == 0;
-    return isatty(fileno(out)) && !is_dumb && (no_color == NULL || no_color[0] == 0);
+    bool is_dumb = terminal != nullptr && strcmp(terminal, "dumb") == 0;
+    return isatty(fileno(out)) && !is_dumb && (no_color == nullptr || no_color[0] == 0);
 }
 
 const char *output_style(FILE *out, enum output_style style) {

@@ -2,7 +2,6 @@
 #ifndef OUTPUT_H
 #define OUTPUT_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 enum output_format { OUTPUT_TEXT, OUTPUT_JSON };
@@ -13,12 +12,12 @@ enum {
 
 /* Prints a user's text, escaped as by text_add_printable(). */
 void output_printable(FILE *out, const char *text);
-/* Prints the label and a user's text as one line, or nothing if the text is NULL. On a terminal,
+/* Prints the label and a user's text as one line, or nothing if the text is nullptr. On a terminal,
  * the line is wrapped (line_wrap.h). */
 void output_line(FILE *out, const char *label, const char *text);
 /* The same without wrapping, for a text that the user will copy. */
 void output_unbroken(FILE *out, const char *label, const char *text);
-/* Prints a heading and the indented lines of a user's text, or nothing if that is NULL or empty. */
+/* Prints a heading and the indented lines of a user's text, or nothing if that is nullptr or empty. */
 void output_lines(FILE *out, const char *heading, const char *lines);
 /* Prints the label and a text of raftsim in lines of at most 100 columns, which begin below each other. */
 void output_wrapped(FILE *out, const char *label, const char *text);

@@ -15,7 +15,7 @@ static double pause_of(const struct progress_line *p) { return p->is_terminal ? 
 
 static bool can_clear_lines(void) {
     const char *terminal = getenv("TERM");
-    return isatty(STDERR_FILENO) && (terminal == NULL || strcmp(terminal, "dumb") != 0);
+    return isatty(STDERR_FILENO) && (terminal == nullptr || strcmp(terminal, "dumb") != 0);
 }
 
 /* Only one line can be erased, so the text must not wrap. */

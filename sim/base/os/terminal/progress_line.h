@@ -3,8 +3,6 @@
 #ifndef PROGRESS_LINE_H
 #define PROGRESS_LINE_H
 
-#include <stdbool.h>
-
 struct progress_line {
     bool is_terminal, has_line;
     double due; /* The time of the next line. */

@@ -14,21 +14,21 @@ static int remove_entry(const char *path, const struct stat *status, int type, s
     return remove(path);
 }
 
-/* `files` has pairs of a path and a text, and ends with NULL. */
+/* `files` has pairs of a path and a text, and ends with nullptr. */
 static uint32_t count_of_16(const char *const *files) {
     char root[] = "/tmp/raftsim-cpus-XXXXXX", path[PATH_MAX];
     cr_assert_not_null(mkdtemp(root));
-    for (; files[0] != NULL; files += 2) {
+    for (; files[0] != nullptr; files += 2) {
         snprintf(path, sizeof path, "%s/%s", root, files[0]);
         cr_assert(store_make_directories(path));
         FILE *file = fopen(path, "w");
-        cr_assert(file != NULL && fputs(files[1], file) >= 0 && fclose(file) == 0);
+        cr_assert(file != nullptr && fputs(files[1], file) >= 0 && fclose(file) == 0);
     }
     const uint32_t count = cpu_count_below(root, 16);
     nftw(root, remove_entry, 8, FTW_DEPTH | FTW_PHYS);
     return count;
 }
-#define COUNT(...) count_of_16((const char *const[]){__VA_ARGS__, NULL})
+#define COUNT(...) count_of_16((const char *const[]){__VA_ARGS__, nullptr})
 #define GROUP "proc/self/cgroup", "0::/pod/job\n"
 
 Test(cpu_count, a_quota_is_rounded_up) {

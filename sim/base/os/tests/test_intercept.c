@@ -20,22 +20,22 @@ Test(intercept, clocks) {
     simulated_libc_current = &libc;
     clock_gettime(CLOCK_BOOTTIME, &monotonic);
     clock_gettime(CLOCK_REALTIME, &wall);
-    gettimeofday(&day, NULL);
+    gettimeofday(&day, nullptr);
     time_t returned = time(&stored);
-    simulated_libc_current = NULL;
+    simulated_libc_current = nullptr;
     cr_assert(monotonic.tv_sec == 1 && monotonic.tv_nsec == 2000);
     cr_assert(wall.tv_sec == 3 && wall.tv_nsec == 4000 && day.tv_sec == 3 && day.tv_usec == 4);
     cr_assert(returned == 3 && stored == 3);
     cr_assert_str_eq(libc.called, "time");
     cr_assert(clock_gettime(CLOCK_REALTIME, &wall) == 0 && wall.tv_sec > DAY);
-    cr_assert(gettimeofday(&day, NULL) == 0 && day.tv_sec > DAY && time(NULL) > DAY);
+    cr_assert(gettimeofday(&day, nullptr) == 0 && day.tv_sec > DAY && time(nullptr) > DAY);
 }
 
 static uint64_t random_from(struct simulated_libc *a) {
     uint64_t number;
     simulated_libc_current = a;
     ssize_t size = getrandom(&number, sizeof number, 0);
-    simulated_libc_current = NULL;
+    simulated_libc_current = nullptr;
     cr_assert_eq(size, sizeof number);
     return number;
 }
@@ -45,12 +45,12 @@ Test(intercept, random_bytes) {
     uint64_t first = random_from(&libc);
     cr_assert_eq(random_from(&twin), first);
     cr_assert_neq(random_from(&libc), first);
-    cr_assert_neq(random_from(NULL), random_from(NULL));
+    cr_assert_neq(random_from(nullptr), random_from(nullptr));
 }
 
 static void *read_time(void *out) {
     time(out);
-    return NULL;
+    return nullptr;
 }
 
 Test(intercept, spares_other_threads_and_raftsim) {
@@ -58,8 +58,8 @@ Test(intercept, spares_other_threads_and_raftsim) {
     time_t other = 0;
     double before = clock_seconds();
     simulated_libc_current = &libc;
-    if (pthread_create(&thread, NULL, read_time, &other) == 0) pthread_join(thread, NULL);
+    if (pthread_create(&thread, nullptr, read_time, &other) == 0) pthread_join(thread, nullptr);
     double own = clock_seconds();
-    simulated_libc_current = NULL;
-    cr_assert(other > DAY && own >= before && libc.called == NULL);
+    simulated_libc_current = nullptr;
+    cr_assert(other > DAY && own >= before && libc.called == nullptr);
 }

@@ -35,7 +35,7 @@ static void burn_cpu(void *seconds) {
 
 static void call_exit(void *status) { _exit(*(const int *)status); }
 
-static void fail_assertion(void *context) { assert(context != NULL); }
+static void fail_assertion(void *context) { assert(context != nullptr); }
 
 static void block(void *context) {
     (void)context;
@@ -70,7 +70,7 @@ Test(subprocess, an_exit_is_a_death) {
 /* Goal: the parent learns the signal and the site of a crash. */
 Test(subprocess, a_crash_has_a_site) {
     struct subprocess p;
-    start(&p, fail_assertion, NULL, 0);
+    start(&p, fail_assertion, nullptr, 0);
     cr_expect_eq(subprocess_supervise(&p), SUBPROCESS_DIED);
     cr_expect_eq(p.signal, SIGABRT);
     cr_expect_str_eq(p.progress->crash.site, "fail_assertion: context != NULL");
@@ -84,8 +84,8 @@ static void beat_forever(void *context) {
 /* Goal: only a child without a heartbeat hangs. Method: the child with a heartbeat starts first. */
 Test(subprocess, a_child_without_a_heartbeat_hangs) {
     struct subprocess alive, hung;
-    start(&alive, beat_forever, NULL, 1);
-    start(&hung, block, NULL, 1);
+    start(&alive, beat_forever, nullptr, 1);
+    start(&hung, block, nullptr, 1);
     uint32_t pause_us = 0;
     while (subprocess_poll(&hung) == SUBPROCESS_RUNNING) {
         subprocess_poll(&alive);
@@ -106,10 +106,10 @@ static void raise_interrupts(void *context) {
 /* Goal: a child ignores Ctrl-C and SIGTERM; its parent kills and reaps it. */
 Test(subprocess, the_parent_handles_interrupts) {
     struct subprocess p;
-    start(&p, raise_interrupts, NULL, 0);
+    start(&p, raise_interrupts, nullptr, 0);
     cr_expect_eq(subprocess_wait(&p), SUBPROCESS_DONE);
     interrupt_catch();
-    start(&p, block, NULL, 0);
+    start(&p, block, nullptr, 0);
     raise(SIGINT);
     cr_expect_eq(subprocess_supervise(&p), SUBPROCESS_KILLED);
     cr_expect(kill(p.pid, 0) == -1 && errno == ESRCH);
@@ -137,14 +137,14 @@ Test(subprocess, a_child_dies_with_its_parent) {
 
 static void map_too_much(void *context) {
     (void)context;
-    if (shared_memory_new(SIZE_MAX / 2) == NULL) subprocess_fail();
+    if (shared_memory_new(SIZE_MAX / 2) == nullptr) subprocess_fail();
 }
 
 /* Goal: the operation and the errno of a failure in the child reach the parent's message. */
 Test(subprocess, a_failure_keeps_its_cause, .init = cr_redirect_stderr) {
     struct subprocess p;
     char expected[200];
-    start(&p, map_too_much, NULL, 0);
+    start(&p, map_too_much, nullptr, 0);
     cr_expect_eq(subprocess_supervise(&p), SUBPROCESS_FAILED);
     os_error_print("start worker %d", 7);
     snprintf(expected, sizeof expected, "raftsim: cannot start worker 7: mmap: %s\n",
@@ -167,21 +167,21 @@ static void run_program(struct subprocess *p, struct subprocess_program program,
 Test(subprocess, a_program_reports_output_and_status) {
     struct subprocess p;
     char text[100];
-    const char *const script[] = {"/bin/sh", "-c", "echo $WORD; echo two >&2; exit 2", NULL};
+    const char *const script[] = {"/bin/sh", "-c", "echo $WORD; echo two >&2; exit 2", nullptr};
     run_program(
         &p, (struct subprocess_program){.arguments = script, .variable = "WORD", .value = "one"},
         text);
     cr_expect(p.state == SUBPROCESS_DIED && p.exit_status == 2);
     cr_expect_str_eq(text, "one\ntwo\n");
 
-    const char *const missing[] = {"/dev/null/program", NULL};
+    const char *const missing[] = {"/dev/null/program", nullptr};
     run_program(&p, (struct subprocess_program){.arguments = missing}, text);
     cr_expect(p.state == SUBPROCESS_DIED && p.exit_status == 1);
     cr_expect_not_null(strstr(text, strerror(ENOTDIR)));
 
-    const char *const nothing[] = {"/bin/sh", "-c", ":", NULL};
+    const char *const nothing[] = {"/bin/sh", "-c", ":", nullptr};
     cr_assert(
-        subprocess_start_program(&p, (struct subprocess_program){.arguments = nothing}, NULL));
+        subprocess_start_program(&p, (struct subprocess_program){.arguments = nothing}, nullptr));
     cr_expect_eq(subprocess_supervise(&p), SUBPROCESS_DONE);
 }
 
@@ -190,7 +190,7 @@ Test(subprocess, a_failed_start_names_the_operation) {
     struct subprocess p;
     struct rlimit limit;
     int output;
-    const char *const nothing[] = {"/bin/sh", "-c", ":", NULL};
+    const char *const nothing[] = {"/bin/sh", "-c", ":", nullptr};
     cr_assert_eq(getrlimit(RLIMIT_NOFILE, &limit), 0);
     setrlimit(RLIMIT_NOFILE, &(struct rlimit){0, limit.rlim_max});
     bool is_started =

@@ -156,7 +156,7 @@ Test(reads, the_replies_after_an_open_one_or_a_pending_read_are_bounded) {
         const uint64_t replies = c.reply_count;
         for (uint64_t round = 1; round <= REPLIES_MAX; round++) {
             if (round == REPLIES_MAX - 1)
-                cr_assert(!c.is_full && client_checker_floor(&c, replies) != NULL);
+                cr_assert(!c.is_full && client_checker_floor(&c, replies) != nullptr);
             client_checker_show(&c, (struct client_reply){B, OPERATION_COMMAND, 5 + round, here});
         }
         cr_assert_eq(c.is_full, is_open);

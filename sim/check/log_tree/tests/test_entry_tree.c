@@ -58,18 +58,18 @@ static bool is_prefix(const struct path *a, const struct path *b, uint32_t lengt
     return memcmp(a->entries, b->entries, length * sizeof a->entries[0]) == 0;
 }
 
-/* The live record of the same prefix up to `length`, or NULL. */
+/* The live record of the same prefix up to `length`, or nullptr. */
 static const struct path *twin_find(const struct path *path, uint32_t length) {
     for (uint32_t i = 0; i < twin.count; i++)
         if (twin.live[i].length == length && is_prefix(&twin.live[i], path, length))
             return &twin.live[i];
-    return NULL;
+    return nullptr;
 }
 
 static const struct path *twin_find_id(tree_id id) {
     for (uint32_t i = 0; i < twin.count; i++)
         if (twin.live[i].id == id) return &twin.live[i];
-    return NULL;
+    return nullptr;
 }
 
 /* True for two paths of the same index and term with another past or command. */
@@ -126,11 +126,11 @@ static void add_both(const struct path *parent, uint64_t term, uint64_t command)
     cr_assert(r->index == path.length && r->term == term && r->body == tree_body(&entry));
     check_members(r, &path);
     if (rival != 0) cr_assert(is_rival(&path, twin_find_id(rival)));
-    if (known != NULL) {
+    if (known != nullptr) {
         cr_assert(path.id == known->id, "%u, known as %u", path.id, known->id);
         return;
     }
-    cr_assert(twin_find_id(path.id) == NULL, "%u is alive", path.id);
+    cr_assert(twin_find_id(path.id) == nullptr, "%u is alive", path.id);
     cr_assert((rival != 0) == has_rival(&path), "index %u, term %u", path.length, (unsigned)term);
     twin.live[twin.count++] = path;
     if (twin.top < path.length) twin.top = path.length;
@@ -139,9 +139,9 @@ static void add_both(const struct path *parent, uint64_t term, uint64_t command)
 static void check_ancestors(uint64_t *random) {
     const struct path *path = &twin.live[random_below(random, twin.count)];
     for (uint32_t index = twin.base; index <= twin.top + 1; index++) {
-        const struct path *expected = index <= path->length ? twin_find(path, index) : NULL;
+        const struct path *expected = index <= path->length ? twin_find(path, index) : nullptr;
         tree_id id = tree_ancestor(&tree, path->id, index);
-        cr_assert(id == (expected == NULL ? 0 : expected->id), "index %u of %u: %u", index,
+        cr_assert(id == (expected == nullptr ? 0 : expected->id), "index %u of %u: %u", index,
                   path->length, id);
     }
 }

@@ -10,14 +10,14 @@
 
 typedef unsigned long long ull; /* For printf. */
 
-/* NULL: no entry is known to be committed there. */
+/* nullptr: no entry is known to be committed there. */
 static const struct chain_entry *committed_at(const struct checks *k, uint64_t index) {
-    return index > k->tree.base && index <= k->chain.last ? chain_at(&k->chain, index) : NULL;
+    return index > k->tree.base && index <= k->chain.last ? chain_at(&k->chain, index) : nullptr;
 }
 
 static bool is_committed_as(const struct checks *k, uint64_t index, uint64_t command) {
     const struct chain_entry *e = committed_at(k, index);
-    return e != NULL && record_of(k, e->record)->command == command;
+    return e != nullptr && record_of(k, e->record)->command == command;
 }
 
 static void cite_application(struct checks *k, const struct observation *o) {
@@ -30,7 +30,7 @@ static void cite_application(struct checks *k, const struct observation *o) {
 static void cite_log(struct checks *k, node_id id, uint64_t index) {
     if (!sees(k, SEES_LOG)) return;
     const struct chain_entry *e = committed_at(k, index);
-    cite_copy(k, id, index, e != NULL ? e->record : TREE_ROOT);
+    cite_copy(k, id, index, e != nullptr ? e->record : TREE_ROOT);
 }
 
 /* Any node that has applied the index without a violation agrees with the first one. */
@@ -49,7 +49,7 @@ static void cite_agreement(struct checks *k, const struct observation *o, uint64
  * lost it, or voted for a leader without it. The next crashes and the last election lead there. */
 static void cite_events_since(struct checks *k, const struct observation *o, struct origin first) {
     const struct leader_record *r = leader_of(k, o->after->term);
-    if (r != NULL && r->step > first.step) {
+    if (r != nullptr && r->step > first.step) {
         history_cite_victory(k, r->leader, r->term);
         history_cite_voters(k, r->leader, r->term);
     }
@@ -102,7 +102,7 @@ static uint64_t term_of_due_command(const struct checks *k, node_id id, uint64_t
                                     uint64_t command) {
     const struct node_shadow *n = &k->nodes[id];
     const struct chain_entry *e = committed_at(k, index);
-    tree_id record = e != NULL              ? e->record
+    tree_id record = e != nullptr              ? e->record
                      : n->unseen.is_current ? chain_record_in(&k->chain, &n->memory, index)
                                             : 0;
     return record != 0 && record_of(k, record)->command == command ? record_of(k, record)->term : 0;
@@ -168,7 +168,7 @@ void apply_report_different(struct checks *k, const struct observation *o) {
     bool is_committed = e->command != 0 && is_committed_as(k, index, e->command);
     check_fail(&k->found, MESSAGE_APPLY_DIFFERENT, .node = o->node, .index = index,
                .entry = entry_text(k, &o->fact->u.applied.entry).text,
-               .other_entry = e->command != 0 ? operation_text(k, e->command).text : NULL,
+               .other_entry = e->command != 0 ? operation_text(k, e->command).text : nullptr,
                .other = e->applied.node, .other_step = e->applied.step,
                .commit = is_committed ? index : 0);
     cite_committed(k, index);
@@ -186,15 +186,15 @@ void apply_report_different(struct checks *k, const struct observation *o) {
 static void fail_uncommitted(struct checks *k, enum message_id message, node_id id, uint64_t index,
                              const struct node_entry *entry, uint64_t step) {
     const struct chain_entry *e = committed_at(k, index);
-    struct origin commit = e != NULL ? e->committed : (struct origin){0};
+    struct origin commit = e != nullptr ? e->committed : (struct origin){0};
     check_fail(&k->found, message, .node = id, .index = index, .entry_term = entry->term,
                .entry = entry_text(k, entry).text, .node_step = step,
-               .other_entry = e != NULL ? record_text(k, e->record).text : NULL,
+               .other_entry = e != nullptr ? record_text(k, e->record).text : nullptr,
                .other = commit.node, .other_step = commit.step, .leader_commit = k->chain.last);
     cite_log(k, id, index);
-    if (e != NULL) cite_created(k, e->record);
+    if (e != nullptr) cite_created(k, e->record);
     cite_committed(k, index);
-    if (e != NULL)
+    if (e != nullptr)
         cite_rival_entries(k, chain_record_in(&k->chain, &k->nodes[id].memory, index), e->record);
 }
 
@@ -322,7 +322,7 @@ void apply_report_unexecuted_answer(struct checks *k, uint64_t command, struct o
     const struct chain_entry *e = committed_at(k, index);
     check_fail(&k->found, MESSAGE_ACK_UNEXECUTED, .node = id,
                .entry = operation_text(k, command).text, .index = index,
-               .other_entry = e != NULL ? record_text(k, e->record).text : NULL,
+               .other_entry = e != nullptr ? record_text(k, e->record).text : nullptr,
                .leader_commit = k->chain.last);
     cite_created(k, record);
     cite_committed(k, index);

@@ -54,9 +54,9 @@ static const struct fact *find_same_index(const struct observation *o) {
         if (f->type != FACT_APPLY) continue;
         const bool is_batch = f->u.applied.index == first->u.applied.index &&
                               f->u.applied.entry.command != first->u.applied.entry.command;
-        return is_batch ? f : NULL;
+        return is_batch ? f : nullptr;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* The first node that applies an index decides what is there, including the gap before it. */
@@ -68,7 +68,7 @@ bool check_apply_command(struct checks *k, const struct observation *o) {
     if (!is_in_reach(k, index)) return false;
     count_case(k, CASE_APPLICATION);
     const struct fact *second = find_same_index(o);
-    if (second != NULL) apply_report_batch(k, o, &second->u.applied.entry);
+    if (second != nullptr) apply_report_batch(k, o, &second->u.applied.entry);
     if (index <= previous) {
         apply_report_order(k, o);
         return false;

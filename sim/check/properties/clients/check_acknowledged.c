@@ -46,7 +46,7 @@ void check_acknowledged_answer(struct checks *k, const struct observation *o) {
 
 void check_acknowledged_unfinished(struct checks *k) {
     const struct client_reply *open = client_checker_conclude(&k->outcomes).reply;
-    if (open == NULL || !(k->found.enabled & check_bit(CHECK_ACKNOWLEDGED))) return;
+    if (open == nullptr || !(k->found.enabled & check_bit(CHECK_ACKNOWLEDGED))) return;
     if (!sees(k, SEES_LOG))
         k->found.undecided = "the scenario ends before an acknowledged command is applied; add "
                              "statements that let it be applied or lost";

@@ -21,7 +21,7 @@ static void report_command(struct checks *k, struct client_verdict verdict) {
     if (verdict.fault == CLIENT_FAULT_REFUSED) client_report_refusal(k, verdict.operation);
     if (verdict.fault != CLIENT_FAULT_UNEXECUTED) return;
     apply_report_unexecuted_answer(k, verdict.reply->operation, verdict.reply->origin);
-    if (verdict.operation != NULL) client_cite_overtaking(k, verdict.operation);
+    if (verdict.operation != nullptr) client_cite_overtaking(k, verdict.operation);
 }
 
 static void request(struct checks *k, const struct observation *o, enum operation_kind kind,
@@ -75,7 +75,7 @@ void check_outcomes_serve(struct checks *k, const struct observation *o) {
     const uint64_t position = served_position(k, o);
     const struct client_verdict verdict =
         client_checker_serve(&k->outcomes, o->fact->u.read.handle, position, origin_now(k, o));
-    if (verdict.reply != NULL) count_case(k, CASE_READ);
+    if (verdict.reply != nullptr) count_case(k, CASE_READ);
     if (verdict.fault != CLIENT_FAULT_NONE) client_report_stale_read(k, o, position, verdict);
 }
 

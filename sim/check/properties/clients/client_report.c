@@ -31,7 +31,7 @@ void client_report_command(struct checks *k, const struct observation *o, enum m
                .index = index, .previous = earlier,
                .other_entry = operation_text(k, earlier_command).text, .first = first,
                .other = executed.node, .other_step = executed.step,
-               .rule = is_forwarded ? forwarding : NULL);
+               .rule = is_forwarded ? forwarding : nullptr);
     cite_execution(k, first);
     if (executed.step != 0) history_cite_crash(k, o->node, executed.step);
     if (first != 0) cite_restore(k, o->node, first, index);
@@ -77,7 +77,7 @@ static enum variant_id classify_stale_read(const struct checks *k, const struct 
 static void cite_floor(struct checks *k, const struct observation *o,
                        const struct client_reply *floor) {
     uint64_t term = floor->origin.term > o->after->term ? floor->origin.term : o->after->term;
-    if (floor->origin.term != o->after->term && leader_of(k, term) != NULL)
+    if (floor->origin.term != o->after->term && leader_of(k, term) != nullptr)
         history_cite_victory(k, leader_of(k, term)->leader, term);
     if (floor->kind == OPERATION_READ) {
         cite_first_applied(k, floor->position);
@@ -115,11 +115,11 @@ void client_report_stale_read(struct checks *k, const struct observation *o, uin
                .request = operation_text(k, handle).text, .index = index,
                .observed = floor->position, .other = floor->origin.node,
                .other_step = floor->origin.step, .node_step = request.step,
-               .entry = shown.position == 0 ? operation_text(k, shown.operation).text : NULL);
+               .entry = shown.position == 0 ? operation_text(k, shown.operation).text : nullptr);
     check_variant(&k->found, classify_stale_read(k, o, index, floor));
     const struct leader_record *own = leader_of(k, o->after->term);
     check_clue(&k->found, CLUE_NO_OWN_COMMIT,
-               own != NULL && sees(k, SEES_COMMIT) && unseen_has_view(k, o->node) &&
+               own != nullptr && sees(k, SEES_COMMIT) && unseen_has_view(k, o->node) &&
                    o->after->commit <= own->last);
     cite_floor(k, o, floor);
     history_cite_crash(k, o->node, floor->origin.step);

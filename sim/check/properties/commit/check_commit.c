@@ -198,7 +198,7 @@ static void report_inferred(struct checks *k, const struct observation *o, node_
     uint64_t index = o->after->commit;
     tree_id record = shadow_at(&k->nodes[o->node].memory, index);
     const struct leader_record *l = leader_of(k, o->after->term);
-    if (l != NULL && unseen_still_leads(k, l->leader, l->term) && unseen_has_view(k, l->leader) &&
+    if (l != nullptr && unseen_still_leads(k, l->leader, l->term) && unseen_has_view(k, l->leader) &&
         chain_record_in(&k->chain, &k->nodes[l->leader].memory, index) != record) {
         commit_report_ahead(k, o);
     } else if (inferred_commit_is_protected(k, (struct inferred_commit){o->node, index, 0},

@@ -13,8 +13,8 @@ static struct log_key electable_by(const struct checks *k, node_set voters) {
     uint32_t count = 0;
     FOR_EACH_NODE (id, voters) {
         struct log_key key = {UINT64_MAX, UINT64_MAX};
-        const struct log_shadow *log = id <= k->node_count ? durable_log_of_voter(k, id) : NULL;
-        if (log != NULL) key = shadow_key(&k->tree, log);
+        const struct log_shadow *log = id <= k->node_count ? durable_log_of_voter(k, id) : nullptr;
+        if (log != nullptr) key = shadow_key(&k->tree, log);
         uint32_t i = count++;
         for (; i > 0 && is_below(key, keys[i - 1]); i--) keys[i] = keys[i - 1];
         keys[i] = key;

@@ -19,7 +19,7 @@ static bool has_cited_fault(const struct violation *v, node_id id) {
  * election since. */
 static void cite_restart(struct checks *k, const struct observation *o) {
     const bool is_first = k->nodes[o->node].provenance.committed.node == 0;
-    if (k->found.latest == NULL || has_cited_fault(k->found.latest, o->node)) return;
+    if (k->found.latest == nullptr || has_cited_fault(k->found.latest, o->node)) return;
     if (o->is_first_of_incarnation || (is_first && o->after->role != NODE_LEADER))
         history_cite_restart(k, o->node, 0);
 }
@@ -64,7 +64,7 @@ static struct committer find_committer(const struct checks *k, const struct obse
         return (struct committer){o->node, 0, own_term};
     for (uint64_t term = o->after->term; term > 0 && term >= record_of(k, record)->term; term--) {
         const struct leader_record *l = leader_of(k, term);
-        if (l != NULL)
+        if (l != nullptr)
             return (struct committer){l->leader, l->leader != o->node ? o->node : 0, term};
     }
     return (struct committer){o->node, 0, o->after->term};
@@ -85,7 +85,7 @@ void commit_report_old_term(struct checks *k, const struct observation *o, tree_
 /* A packet from before the entry was created cannot have acknowledged it. */
 static void cite_last_packet(struct checks *k, node_id leader, node_id peer, tree_id record) {
     const struct history_packet *p = history_packet(k, leader, peer);
-    if (p == NULL || p->sent_step == 0) return;
+    if (p == nullptr || p->sent_step == 0) return;
     const struct tree_record *r = record_of(k, record);
     bool is_creation = r->origin.role == NODE_LEADER && r->origin.term == r->term;
     bool is_earlier = is_creation && p->sent_step < r->origin.delivery_step;
@@ -102,7 +102,7 @@ static bool may_have_acknowledged_entry(const struct checks *k, node_id leader, 
     const struct node_shadow *n = &k->nodes[id];
     if (id == leader || !k->has_history || !sees(k, SEES_DIRECT_REPLIES)) return true;
     uint64_t since = r->origin.role == NODE_LEADER ? r->origin.delivery_step : 0;
-    if (sees(k, SEES_WHOLE_EVENTS) && provenance_loss(k, id, r->index, record) == NULL) {
+    if (sees(k, SEES_WHOLE_EVENTS) && provenance_loss(k, id, r->index, record) == nullptr) {
         const bool is_shown = chain_record_in(&k->chain, &n->memory, r->index) == record;
         since = is_shown ? n->provenance.appended[r->index % NODE_LOG_MAX].delivery_step
                          : n->history.input.step;

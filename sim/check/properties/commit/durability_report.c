@@ -31,11 +31,11 @@ void durability_report_electable(struct checks *k, node_id id, const struct log_
     node_set supporters = 0, missing = 0, losers = 0;
     FOR_EACH_NODE (voter, voters) {
         const struct log_shadow *its = durable_log_of_voter(k, voter);
-        if (its == NULL || is_below(key, shadow_key(&k->tree, its))) continue;
+        if (its == nullptr || is_below(key, shadow_key(&k->tree, its))) continue;
         supporters |= node_bit(voter);
         if (chain_is_held(&k->chain, its, index)) continue;
         missing |= node_bit(voter);
-        if (provenance_loss(k, voter, index, e->record) != NULL) losers |= node_bit(voter);
+        if (provenance_loss(k, voter, index, e->record) != nullptr) losers |= node_bit(voter);
     }
     struct node_text lacking = missing_copies_text(k, missing, index, e->record);
     char reason[2 * sizeof lacking.text];
@@ -53,7 +53,7 @@ void durability_report_electable(struct checks *k, node_id id, const struct log_
     cite_committed(k, index);
     check_cite(&k->found, 0, id, "no log of %s is ahead of that of n%u, whose configuration is %s",
                nodes_text(supporters).text, id, members_text(members).text);
-    if (supporters != missing && leader_of(k, key.term) != NULL) {
+    if (supporters != missing && leader_of(k, key.term) != nullptr) {
         history_cite_victory(k, leader_of(k, key.term)->leader, key.term);
         history_cite_voters(k, leader_of(k, key.term)->leader, key.term);
     }

@@ -39,7 +39,7 @@ static bool may_commit(const struct wire_checker *w, const struct term_record *t
 void wire_count_acknowledgement(struct wire_checker *w, wire_id id) {
     const struct wire_message *m = wire_at(w->log, id);
     struct term_record *t = terms_find(&w->terms, m->term);
-    if (t == NULL || t->leader != m->target || m->index <= match_of(w, t, m->source)) return;
+    if (t == nullptr || t->leader != m->target || m->index <= match_of(w, t, m->source)) return;
     t->matches[m->source] = id;
     uint64_t *proven = &w->nodes[t->leader].commit_proven;
     FOR_EACH_NODE (peer, node_set_up_to(w->voter_count))
@@ -94,7 +94,7 @@ static void report(struct wire_checker *w, wire_id id, const struct term_record 
 void wire_judge_commit(struct wire_checker *w, wire_id id) {
     const struct wire_message *m = wire_at(w->log, id);
     struct term_record *t = terms_find(&w->terms, m->term);
-    assert(t != NULL && t->leader == m->source);
+    assert(t != nullptr && t->leader == m->source);
     if (m->commit > w->last_index) w->last_index = m->commit;
     wire_note_total(w, DECODED_COMMITS, m->commit);
     if (m->commit <= w->commit_heard || m->commit <= t->committed.entry.index) return;
@@ -129,6 +129,6 @@ void wire_judge_write(struct wire_checker *w, node_id node, uint64_t request_ste
     if (!is_synced || with_data >= copies_needed(w)) findings_count(w->found, CASE_WIRE_WRITE);
     if (is_synced) return;
     check_fail(w->found, MESSAGE_WIRE_UNSYNCED_WRITE, .node = node, .count = node_set_count(synced),
-               .size = w->voter_count, .voters = synced != 0 ? nodes_text(synced).text : NULL);
+               .size = w->voter_count, .voters = synced != 0 ? nodes_text(synced).text : nullptr);
     check_cite(w->found, request_step, node, "n%u got the write", node);
 }

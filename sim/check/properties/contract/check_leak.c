@@ -41,7 +41,7 @@ void check_leak_apply(struct checks *k, const struct observation *o) {
 
 void check_leak_panic(struct checks *k, const struct observation *o) {
     const struct steady_work *w = &k->nodes[o->node].work;
-    if (panic_limit_reason(o->fact->u.panic.kind) == NULL || w->batches < BATCHES_MIN) return;
-    if (strstr(o->fact->u.panic.kind, PANIC_NOT_SIMULATED) != NULL) return;
+    if (panic_limit_reason(o->fact->u.panic.kind) == nullptr || w->batches < BATCHES_MIN) return;
+    if (strstr(o->fact->u.panic.kind, PANIC_NOT_SIMULATED) != nullptr) return;
     if (is_healthy(o->cluster, o->node)) failure_report_leak(k, o, w->commands);
 }

@@ -85,16 +85,16 @@ static uint64_t count_outage_timeouts(const struct cluster *c) {
 static void cite_notes(struct checks *k, const char *text) {
     for (const char *line = panic_text_next_line(text);; line = panic_text_next_line(line)) {
         const char *detail = panic_text_after(line, DETAIL_MARK);
-        const char *note = detail != NULL ? detail : panic_text_after(line, NOTE_MARK);
-        if (note == NULL) return;
+        const char *note = detail != nullptr ? detail : panic_text_after(line, NOTE_MARK);
+        if (note == nullptr) return;
         struct evidence *e = check_cite(&k->found, 0, 0, "%.*s", (int)strcspn(note, "\n"), note);
-        if (e != NULL) e->is_detail = detail != NULL;
+        if (e != nullptr) e->is_detail = detail != nullptr;
     }
 }
 
 void failure_report_panic(struct checks *k, const struct observation *o) {
     const char *text = o->fact->u.panic.text, *limit = panic_limit_reason(o->fact->u.panic.kind);
-    if (limit != NULL) {
+    if (limit != nullptr) {
         findings_reach_limit(&k->found, limit);
         return;
     }
@@ -113,8 +113,8 @@ void failure_report_panic(struct checks *k, const struct observation *o) {
             "n%u panicked within the adapter's status() or entry(), which --level 0 does not call",
             o->node);
     const struct history_event *crash = history_last_crash(k, o->node);
-    bool is_starting = o->step->effects == NULL || o->step->cause.step == 0;
-    if (crash != NULL && (is_starting || crash->lost_count > 0))
+    bool is_starting = o->step->effects == nullptr || o->step->cause.step == 0;
+    if (crash != nullptr && (is_starting || crash->lost_count > 0))
         history_cite_restart(k, o->node, 0);
     cite_notes(k, text);
     k->found.undecided = "a node that has panicked";
@@ -146,7 +146,7 @@ void failure_report_unusable_files(struct checks *k, const struct observation *o
 }
 
 void failure_report_probe(struct checks *k, node_id id, const struct probe *p) {
-    if (p->state_file != NULL) {
+    if (p->state_file != nullptr) {
         check_fail(&k->found, MESSAGE_HOST_TEMPORARY_STATE, .node = id, .field = p->state_file);
         return;
     }
@@ -159,5 +159,5 @@ void failure_report_probe(struct checks *k, node_id id, const struct probe *p) {
     else if (!node_requires(k->cluster->impl, HOST_NO_POWER_LOSS))
         check_cite(&k->found, 0, id, "n%u has synced all that it has written", id);
     const struct history_event *crash = history_last_crash(k, id);
-    if (crash != NULL && crash->lost_count > 0) history_cite(k, id, crash);
+    if (crash != nullptr && crash->lost_count > 0) history_cite(k, id, crash);
 }

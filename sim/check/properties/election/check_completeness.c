@@ -8,9 +8,9 @@ void check_completeness_leader(struct checks *k, const struct observation *o) {
     uint64_t term = o->after->term;
     uint64_t index = chain_committed_before(&k->chain, k->tree.base, term);
     const struct leader_record *committer =
-        index > 0 ? leader_of(k, chain_at(&k->chain, index)->term) : NULL;
+        index > 0 ? leader_of(k, chain_at(&k->chain, index)->term) : nullptr;
     if (index > 0) count_case(k, CASE_LEADER_AFTER_COMMIT);
-    if (committer != NULL && committer->leader != o->node) count_case(k, CASE_SUCCESSOR);
+    if (committer != nullptr && committer->leader != o->node) count_case(k, CASE_SUCCESSOR);
     if (chain_is_held(&k->chain, &k->nodes[o->node].memory, index)) return;
     completeness_report_leader(k, o, index);
 }
@@ -22,7 +22,7 @@ void check_completeness_commit(struct checks *k, const struct observation *o) {
     tree_id committed = shadow_at(&k->nodes[o->node].memory, index);
     for (uint64_t term = commit_term + 1; term <= k->term_max; term++) {
         const struct leader_record *r = leader_of(k, term);
-        if (r == NULL) continue;
+        if (r == nullptr) continue;
         count_case(k, CASE_OVERTAKEN_COMMIT);
         if (r->last >= index && tree_ancestor(&k->tree, r->record, index) == committed) continue;
         completeness_report_late_commit(k, o, r, committed);

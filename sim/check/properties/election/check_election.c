@@ -10,7 +10,7 @@
 void check_election_candidate(struct checks *k, const struct observation *o) {
     const struct leader_record *r = leader_of(k, o->after->term);
     k->nodes[o->node].votes.stood_term = o->after->term;
-    if (r != NULL && r->leader != o->node) count_case(k, CASE_RIVAL);
+    if (r != nullptr && r->leader != o->node) count_case(k, CASE_RIVAL);
 }
 
 static bool has_rival(const struct checks *k, const struct observation *o) {
@@ -21,7 +21,7 @@ static bool has_rival(const struct checks *k, const struct observation *o) {
 
 void check_election_unique(struct checks *k, const struct observation *o) {
     const struct leader_record *r = leader_of(k, o->after->term);
-    const bool is_second = r != NULL && r->leader != o->node;
+    const bool is_second = r != nullptr && r->leader != o->node;
     count_case(k, CASE_VICTORY);
     if (is_second || (o->after->term > 0 && has_rival(k, o))) count_case(k, CASE_RIVAL);
     if (is_second) election_report_two_leaders(k, o, r->leader);
@@ -31,9 +31,9 @@ void check_election_named(struct checks *k, const struct observation *o) {
     const struct named_leader *named = &o->cluster->processes[o->node].named;
     if (named->id == 0 || named->term == 0) return;
     const struct leader_record *r = leader_of(k, named->term);
-    const struct leader_record *previous = r != NULL ? r : leader_of(k, k->term_max);
-    if (previous != NULL && previous->leader != named->id) count_case(k, CASE_RIVAL);
-    if (r == NULL) leaders_add_named(k, named);
+    const struct leader_record *previous = r != nullptr ? r : leader_of(k, k->term_max);
+    if (previous != nullptr && previous->leader != named->id) count_case(k, CASE_RIVAL);
+    if (r == nullptr) leaders_add_named(k, named);
     else if (r->leader != named->id) failure_report_named_leaders(k, o, r);
 }
 

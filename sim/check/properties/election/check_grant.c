@@ -34,6 +34,6 @@ static void check_request(struct checks *k, const struct observation *o,
 
 void check_grant_step(struct checks *k, const struct observation *o) {
     const struct promise *received = o->step->received;
-    if (received != NULL && received->type == PROMISE_VOTE) check_request(k, o, received);
+    if (received != nullptr && received->type == PROMISE_VOTE) check_request(k, o, received);
     if (o->step->source != 0 || !o->is_quiet) k->nodes[o->node].grant.asker = 0;
 }

@@ -23,7 +23,7 @@ static bool has_only_old_source(const struct checks *k, const struct observation
     if (v->last_term > o->step->cause.led_term) return false;
     if (v->last <= k->chain.last) return chain_at(&k->chain, v->last)->record != record;
     const struct leader_record *present = leader_of(k, v->term);
-    return present == NULL ||
+    return present == nullptr ||
            chain_record_in(&k->chain, &k->nodes[present->leader].memory, v->last) != record;
 }
 

@@ -99,7 +99,7 @@ static void note_transfer(struct checks *k, const struct observation *o) {
 
 /* A TimeoutNow comes from the leader of the node's term; one of an older term is stale (5.1). */
 static bool is_transfer(const struct checks *k, const struct observation *o) {
-    return o->step->received == NULL && leaders_has(k, o->before->term, o->step->source);
+    return o->step->received == nullptr && leaders_has(k, o->before->term, o->step->source);
 }
 
 static bool may_be_transfer(const struct checks *k, const struct observation *o) {
@@ -152,7 +152,7 @@ static void check_election(struct checks *k, const struct observation *o) {
 
 void check_prevote_step(struct checks *k, const struct observation *o) {
     const struct promise *received = o->step->received;
-    if (received != NULL && received->type == PROMISE_PREVOTE) note_received(k, o);
+    if (received != nullptr && received->type == PROMISE_PREVOTE) note_received(k, o);
     if (!sees(k, SEES_PROMPT_STEPS)) note_transfer(k, o);
     if (o->is_quiet) return;
     if (needs_prevotes(k, o)) check_election(k, o);

@@ -16,7 +16,7 @@
 static void note_voteless_term(struct checks *k, const struct observation *o) {
     if (o->after->term == o->before->term || o->cluster->disks[o->node].pending == 0) return;
     const struct node_view *durable = durable_view(o->cluster, o->node);
-    if (durable != NULL && durable->vote == 0)
+    if (durable != nullptr && durable->vote == 0)
         k->nodes[o->node].votes.voteless_term = durable->term;
 }
 

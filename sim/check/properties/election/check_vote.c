@@ -59,8 +59,8 @@ static bool is_behind_view(struct log_key log, const struct node_view *v) {
 /* The proof compares the candidate's log only with the entries that the voter has acknowledged. These
  * are durable, and it acknowledges no further ones of an earlier term. */
 static bool is_behind_durable_log(const struct checks *k, node_id voter, struct log_key log) {
-    const struct node_view *durable = sees(k, SEES_PROBES) ? durable_view(k->cluster, voter) : NULL;
-    return durable == NULL || is_behind_view(log, durable);
+    const struct node_view *durable = sees(k, SEES_PROBES) ? durable_view(k->cluster, voter) : nullptr;
+    return durable == nullptr || is_behind_view(log, durable);
 }
 
 /* A voter may compare the logs, and cast its vote in a later event. Only the winner of that term can have
@@ -70,7 +70,7 @@ static bool is_late_vote_for_loser(struct checks *k, const struct observation *o
     const node_id candidate = o->after->vote;
     const bool was_asked_earlier = o->step->cause.source != candidate &&
                                    o->cluster->stamps.newest_step[o->node][candidate] != 0;
-    return !sees(k, SEES_PLAIN_VOTES) && was_asked_earlier && winner != NULL &&
+    return !sees(k, SEES_PLAIN_VOTES) && was_asked_earlier && winner != nullptr &&
            winner->leader != candidate;
 }
 

@@ -32,7 +32,7 @@ static node_set known_voters(const struct checks *k, node_id leader, uint64_t te
     for (node_id id = 1; id <= k->node_count; id++) {
         const struct node_view *v = cluster_view(k->cluster, id);
         bool has_voted = v->term == term && v->vote == leader;
-        if (has_voted || history_vote(k, id, term, leader) != NULL) set |= node_bit(id);
+        if (has_voted || history_vote(k, id, term, leader) != nullptr) set |= node_bit(id);
     }
     return set & ~node_bit(leader);
 }
@@ -63,7 +63,7 @@ void completeness_report_leader(struct checks *k, const struct observation *o, u
     check_fail(&k->found, MESSAGE_LEADER_LACKS_ENTRY, .node = o->node, .term = o->after->term,
                .index = index, .entry = record_text(k, e->record).text, .commit_term = e->term,
                .other = e->committed.node, .other_step = e->committed.step,
-               .reason = voters != 0 ? reason.text : NULL);
+               .reason = voters != 0 ? reason.text : nullptr);
     cite_committed(k, index);
     cite_won_election(k, o->node, o->after->term, index, e->record);
 }

@@ -9,15 +9,15 @@
 #include "check/rules/hosted/unseen.h"
 #include "election_quorum.h"
 
-/* Returns the event in which the new leader has started its election; NULL: unknown. If no status
+/* Returns the event in which the new leader has started its election; nullptr: unknown. If no status
  * has shown a candidate, a node without tasks has started and won it in one event. */
 static const struct history_event *election_start(const struct checks *k,
                                                   const struct observation *o) {
     const struct history_event *start = history_role(k, o->node, o->after->term, NODE_CANDIDATE);
-    if (start != NULL || !sees(k, SEES_WHOLE_EVENTS)) return start;
+    if (start != nullptr || !sees(k, SEES_WHOLE_EVENTS)) return start;
     start = history_term(k, o->node, o->after->term);
-    return start != NULL && start->type == HISTORY_CHANGE && start->role == NODE_LEADER ? start
-                                                                                        : NULL;
+    return start != nullptr && start->type == HISTORY_CHANGE && start->role == NODE_LEADER ? start
+                                                                                        : nullptr;
 }
 
 /* Returns a step before which the node has sent no vote for the new leader. */
@@ -25,19 +25,19 @@ static uint64_t earliest_vote_step(const struct checks *k, const struct observat
                                    node_id id) {
     uint64_t term = o->after->term;
     const struct history_event *vote = history_vote(k, id, term, o->node);
-    if (vote != NULL) return vote->cause_step;
+    if (vote != nullptr) return vote->cause_step;
     const struct history_event *start = election_start(k, o);
-    if (start == NULL || k->nodes[o->node].unseen.interrupted_term >= term) return 0;
+    if (start == nullptr || k->nodes[o->node].unseen.interrupted_term >= term) return 0;
     /* If no view and no crash of the node can hide a vote, it can be voting only in its present event. */
     const struct node_view *v = cluster_view(o->cluster, id);
     const struct history_event *crash = history_last_crash(k, id);
     bool lacks_vote = v->term < term || (v->term == term && v->vote == 0);
-    bool has_crashed = crash != NULL && crash->step >= start->cause_step;
+    bool has_crashed = crash != nullptr && crash->step >= start->cause_step;
     if (!lacks_vote || has_crashed || !unseen_is_behind(k, id)) return start->cause_step;
     /* That event may have waited for earlier ones, whose packets hold no vote of this term. */
     const struct history_event *shown = history_term(k, id, v->term);
     uint64_t input_step = k->nodes[id].history.input.step;
-    return shown != NULL && shown->step >= input_step ? shown->step + 1 : input_step;
+    return shown != nullptr && shown->step >= input_step ? shown->step + 1 : input_step;
 }
 
 /* False if no packet has reached the new leader that could hold a vote of that node. */
@@ -59,7 +59,7 @@ static node_id find_forgetful_voter(const struct checks *k, const struct observa
                                     node_set votes) {
     node_set lost = 0;
     FOR_EACH_NODE (id, cluster_ids(o->cluster) & ~votes)
-        if (history_crash_after(k, id, history_vote(k, id, o->after->term, o->node)) != NULL)
+        if (history_crash_after(k, id, history_vote(k, id, o->after->term, o->node)) != nullptr)
             lost |= node_bit(id);
     const struct node_members *m = shadow_acting(k, o->node);
     lost = arrived_votes(k, o, lost & members_voting(m));
@@ -71,7 +71,7 @@ static node_id find_forgetful_voter(const struct checks *k, const struct observa
 static void cite_other_packet(struct checks *k, const struct observation *o, node_id id,
                               uint64_t since_step) {
     const struct history_packet *p = history_packet(k, o->node, id);
-    if (p == NULL || p->step < since_step || p->step == history_input(k, o)->step) return;
+    if (p == nullptr || p->step < since_step || p->step == history_input(k, o)->step) return;
     check_cite(&k->found, p->step, o->node,
                "n%u received a packet that n%u had sent in step %" PRIu64, o->node, id,
                p->sent_step);
@@ -84,22 +84,22 @@ static void cite_voter(struct checks *k, const struct observation *o, node_id id
     const struct history_event *start = history_role(k, o->node, term, NODE_CANDIDATE);
     const struct node_view *v = cluster_view(o->cluster, id);
     const struct history_event *other = history_vote(k, id, term, v->vote);
-    bool is_lost = history_crash_after(k, id, vote) != NULL;
+    bool is_lost = history_crash_after(k, id, vote) != nullptr;
     bool is_unsent = !is_counted && sees(k, SEES_REPLICATION) && k->nodes[id].promised_term < term;
-    if (vote != NULL && is_lost && !is_counted) {
+    if (vote != nullptr && is_lost && !is_counted) {
         history_cite_from(k, id, vote);
-    } else if (vote != NULL && (is_unsent || !may_have_arrived(k, o, id))) {
+    } else if (vote != nullptr && (is_unsent || !may_have_arrived(k, o, id))) {
         check_cite(&k->found, vote->step, id,
                    "n%u voted for n%u, but that vote has not reached n%u", id, o->node, o->node);
-    } else if (vote != NULL) {
+    } else if (vote != nullptr) {
         history_cite(k, id, vote);
     } else if (is_counted) {
         check_cite(&k->found, 0, id, "n%u is counted, because it may have voted for n%u unobserved",
                    id, o->node);
     } else {
-        if (other != NULL) history_cite(k, id, other);
+        if (other != nullptr) history_cite(k, id, other);
         else history_cite_state(k, id);
-        if (start == NULL) return;
+        if (start == nullptr) return;
         cite_other_packet(k, o, id, start->step);
         history_cite_crash(k, id, start->step);
     }
@@ -112,7 +112,7 @@ static void cite_voters(struct checks *k, const struct observation *o, node_set 
     FOR_EACH_NODE (id, nodes & cluster_ids(o->cluster) & ~node_bit(o->node)) {
         const struct history_event *vote = history_vote(k, id, o->after->term, o->node);
         if (node_set_has(members_voting(m), id)) cite_voter(k, o, id, node_set_has(counted, id));
-        else if (vote != NULL)
+        else if (vote != nullptr)
             check_cite(&k->found, vote->step, id,
                        "n%u voted for n%u, but is no voter in the configuration of n%u", id,
                        o->node, o->node);
@@ -123,7 +123,7 @@ static void cite_voters(struct checks *k, const struct observation *o, node_set 
 static void cite_replies(struct checks *k, const struct observation *o) {
     const struct history_event *start = election_start(k, o);
     const uint64_t term = o->after->term;
-    if (start == NULL || start->cause_step == 0 || !sees(k, SEES_DIRECT_REPLIES) ||
+    if (start == nullptr || start->cause_step == 0 || !sees(k, SEES_DIRECT_REPLIES) ||
         k->nodes[o->node].unseen.interrupted_term >= term)
         return;
     node_set replied = node_bit(o->node);
@@ -133,24 +133,24 @@ static void cite_replies(struct checks *k, const struct observation *o) {
             replied |= node_bit(id);
         const bool is_earlier = unseen_has_view(k, id) &&
                                 cluster_view(o->cluster, id)->term < term &&
-                                history_crash_since(k, id, start->cause_step) == NULL;
-        if (p != NULL && p->echo_step >= start->step && is_earlier &&
+                                history_crash_since(k, id, start->cause_step) == nullptr;
+        if (p != nullptr && p->echo_step >= start->step && is_earlier &&
             id == history_input(k, o)->source)
             check_cite(&k->found, p->sent_step, id,
                        "n%u sent a packet to n%u without entering term %" PRIu64, id, o->node,
                        term);
     }
     check_clue(&k->found, CLUE_FEW_REPLIES,
-               !o->cluster->has_changed && history_missing_members(k, o->node) == NULL &&
+               !o->cluster->has_changed && history_missing_members(k, o->node) == nullptr &&
                    !election_would_have_votes(k, o, replied));
 }
 
 /* The winner may still count a vote that it has got in an earlier election. */
 static void cite_earlier_votes(struct checks *k, const struct observation *o) {
-    if (k->found.latest == NULL || !clue_is_in(k->found.latest, CLUE_FEW_REPLIES)) return;
+    if (k->found.latest == nullptr || !clue_is_in(k->found.latest, CLUE_FEW_REPLIES)) return;
     FOR_EACH_NODE (id, cluster_ids(o->cluster) & ~node_bit(o->node)) {
         const struct history_event *vote = history_last_vote(k, id, o->node, o->after->term);
-        if (vote != NULL && vote->term < o->after->term) history_cite(k, id, vote);
+        if (vote != nullptr && vote->term < o->after->term) history_cite(k, id, vote);
     }
 }
 
@@ -159,7 +159,7 @@ static void cite_election(struct checks *k, const struct observation *o) {
     history_cite_packet(k, o);
     history_cite_members(k, o->node);
     const bool has_kept_role =
-        o->before != NULL && o->before->role == NODE_LEADER && o->after->vote != o->node;
+        o->before != nullptr && o->before->role == NODE_LEADER && o->after->vote != o->node;
     check_clue(&k->found, CLUE_KEPT_ROLE, has_kept_role);
     if (!has_kept_role) cite_replies(k, o);
 }
@@ -167,7 +167,7 @@ static void cite_election(struct checks *k, const struct observation *o) {
 static enum variant_id classify_votes(const struct checks *k, node_id leader, node_set votes,
                                       node_id forgetful) {
     const struct node_members *m = shadow_acting(k, leader);
-    if (history_missing_members(k, leader) != NULL) return VARIANT_VOTES_NO_MEMBERS;
+    if (history_missing_members(k, leader) != nullptr) return VARIANT_VOTES_NO_MEMBERS;
     if (forgetful != 0) return VARIANT_VOTES_FORGOTTEN;
     return shadow_is_majority_with_others(m, votes) ? VARIANT_VOTES_NON_VOTERS
                                                     : VARIANT_VOTES_TOO_FEW;
@@ -227,17 +227,17 @@ static void report_volatile(struct checks *k, const struct observation *o, node_
     struct minority lacking = shadow_minority(m, durable);
     check_fail(&k->found, MESSAGE_VOTES_NOT_DURABLE, .node = o->node, .term = term,
                .count = lacking.count, .size = lacking.size, .group = lacking.kind, .voter = voter,
-               .reason = voter != 0 ? durable_gap_text(gaps[voter], what).text : NULL);
+               .reason = voter != 0 ? durable_gap_text(gaps[voter], what).text : nullptr);
     if (is_safe) check_variant(&k->found, VARIANT_VICTORY_HAS_ENTRY);
     check_clue(&k->found, CLUE_UNWRITTEN, !is_safe && voter != 0 && gaps[voter] == GAP_UNWRITTEN);
     check_clue(&k->found, CLUE_UNSYNCED,
                others != 0 && gaps[voter] == GAP_UNSYNCED &&
-                   history_vote(k, voter, term, o->node) != NULL);
+                   history_vote(k, voter, term, o->node) != nullptr);
     history_cite(k, o->node, history_role(k, o->node, term, NODE_CANDIDATE));
     history_cite_packet(k, o);
     FOR_EACH_NODE (id, lost) {
         const struct history_event *vote =
-            id != o->node ? history_vote(k, id, term, o->node) : NULL;
+            id != o->node ? history_vote(k, id, term, o->node) : nullptr;
         if (gaps[id] == GAP_FORGOTTEN) history_cite_from(k, id, vote);
         else history_cite(k, id, vote);
         durable_cite_vote(k, id, gaps[id]);
@@ -258,7 +258,7 @@ void election_report_undurable(struct checks *k, const struct observation *o, no
 /* Returns a node that has voted for both candidates; 0: none is known. */
 static node_id find_double_voter(const struct checks *k, uint64_t term, node_id a, node_id b) {
     for (node_id id = 1; id <= k->node_count; id++)
-        if (history_vote(k, id, term, a) != NULL && history_vote(k, id, term, b) != NULL) return id;
+        if (history_vote(k, id, term, a) != nullptr && history_vote(k, id, term, b) != nullptr) return id;
     return 0;
 }
 
@@ -266,7 +266,7 @@ static node_id find_double_voter(const struct checks *k, uint64_t term, node_id 
 static void cite_both_elections(struct checks *k, const struct observation *o, node_id first) {
     uint64_t term = o->after->term;
     const struct history_event *victory = history_role(k, first, term, NODE_LEADER);
-    bool is_known = victory != NULL && victory->type == HISTORY_CHANGE && shadow_knows_voters(k);
+    bool is_known = victory != nullptr && victory->type == HISTORY_CHANGE && shadow_knows_voters(k);
     if (is_known && !same_members(&victory->members, shadow_acting(k, o->node)))
         check_cite(&k->found, victory->step, first, "n%u had the configuration %s", first,
                    members_text(&victory->members).text);
@@ -275,7 +275,7 @@ static void cite_both_elections(struct checks *k, const struct observation *o, n
     history_cite_voters(k, o->node, term);
     history_cite_packet(k, o);
     const struct history_event *start = history_role(k, first, term, NODE_CANDIDATE);
-    for (node_id id = 1; start != NULL && id <= k->node_count; id++)
+    for (node_id id = 1; start != nullptr && id <= k->node_count; id++)
         history_cite_crash(k, id, start->step);
 }
 
@@ -284,7 +284,7 @@ static bool lacks_votes(const struct checks *k, const struct observation *o) {
     uint64_t term = o->after->term;
     node_set votes = unseen_may_have_voted(k, o->node, term);
     for (node_id id = 1; id <= k->node_count; id++)
-        if (history_vote(k, id, term, o->node) != NULL || unseen_may_have_acted(k, id, term))
+        if (history_vote(k, id, term, o->node) != nullptr || unseen_may_have_acted(k, id, term))
             votes |= node_bit(id);
     return k->has_history && shadow_knows_voters(k) && !election_would_have_votes(k, o, votes);
 }

@@ -47,7 +47,7 @@ static uint64_t carried_term(const struct checks *k, const struct observation *o
 /* The node has the vote since it cast it, or since it restarted with it. */
 static void cite_previous_vote(struct checks *k, const struct observation *o) {
     const struct history_event *vote = history_vote(k, o->node, o->before->term, o->before->vote);
-    history_cite_from(k, o->node, vote != NULL ? vote : history_term(k, o->node, o->before->term));
+    history_cite_from(k, o->node, vote != nullptr ? vote : history_term(k, o->node, o->before->term));
     history_cite_cause(k, o);
     check_clue(&k->found, CLUE_CARRIED_VOTE, carried_term(k, o) != 0);
     consequence_of_lost_vote(k, o->node, o->before->vote, o->before->term);
@@ -67,7 +67,7 @@ void vote_report_forgotten(struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     check_fail(&k->found, MESSAGE_VOTE_FORGOTTEN, .node = o->node, .previous_vote = before->vote,
                .term = after->term, .last_term = carried_term(k, o),
-               .role = after->role != before->role ? role_text(after->role) : NULL);
+               .role = after->role != before->role ? role_text(after->role) : nullptr);
     const bool has_won = after->role == NODE_LEADER || leaders_has(k, after->term, o->node);
     if (has_won && durable_has_entry_of(k, o->node, after->term))
         check_variant(&k->found, VARIANT_CLEARED_HAS_ENTRY);

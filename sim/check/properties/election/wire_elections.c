@@ -44,7 +44,7 @@ void wire_judge_request(struct wire_checker *w, wire_id id) {
         wire_require_term(w, id, m->term, n->at_crash.term_promise);
         const struct term_record *t = terms_find(&w->terms, m->term);
         struct ballot *b = wire_ballot(w, m->source, m->term);
-        if (b->request == 0 && t != NULL && t->leader != 0 && t->leader != m->source)
+        if (b->request == 0 && t != nullptr && t->leader != 0 && t->leader != m->source)
             findings_count(w->found, CASE_WIRE_RIVAL);
         if (b->request == 0 || is_below(wire_key(wire_at(w->log, b->request)), wire_key(m)))
             b->request = id;
@@ -157,7 +157,7 @@ void wire_judge_vote(struct wire_checker *w, wire_id id) {
     const struct arrival request =
         *wire_arrival(w, (struct arrival_name){m->source, ARRIVED_VOTE, m->term, m->target});
     const struct term_record *t = terms_find(&w->terms, m->term);
-    if (t != NULL && t->leader == m->target) return;
+    if (t != nullptr && t->leader == m->target) return;
     findings_count(w->found, CASE_WIRE_VOTE);
     if (request.message == 0) {
         report_unrequested(w, id);

@@ -122,11 +122,11 @@ static bool is_full_of_noops(const struct cluster *c, node_id id) {
     return true;
 }
 
-/* Returns the limit of the simulation that keeps the live quorum from converging; NULL: there is none.
+/* Returns the limit of the simulation that keeps the live quorum from converging; nullptr: there is none.
  * A bounded log can fill up with the no-ops of leaders that were deposed before any node learned of a
  * commit. No node can then lead, and none may drop an entry, because it may have been acknowledged. */
 static const char *find_limit(const struct cluster *c, const struct stall_report *stall) {
-    if (goal_is_transferring(&c->goal)) return NULL;
+    if (goal_is_transferring(&c->goal)) return nullptr;
     if (!stall->is_storm && liveness_missing_voters(c) != 0)
         return "a membership change that no log showed when the faults ended needs a node that "
                "has lost its disk";
@@ -139,7 +139,7 @@ static const char *find_limit(const struct cluster *c, const struct stall_report
         if (compacted == 0 && v->last - v->snapshot.index >= c->log_max[id])
             return "a log is full, and no node has ever compacted its log";
     }
-    return NULL;
+    return nullptr;
 }
 
 void check_goal_stalled(struct checks *k, const struct cluster *c,
@@ -147,7 +147,7 @@ void check_goal_stalled(struct checks *k, const struct cluster *c,
     const char *limit = find_limit(c, stall);
     if (!stall->is_storm && client_waits_for_misdirected_reply(c))
         goal_report_misdirected_reply(k, c);
-    else if (limit != NULL) findings_reach_limit(&k->found, limit);
+    else if (limit != nullptr) findings_reach_limit(&k->found, limit);
     else goal_report_stall(k, c, stall);
 }
 
@@ -157,6 +157,6 @@ void check_goal_replies(struct checks *k, const struct cluster *c) {
     if (!c->goal.has_missed_replies) return;
     FOR_EACH_NODE (id, cluster_ids(c)) {
         const struct open_request *request = goal_find_unanswered(c, id);
-        if (request != NULL) goal_report_unanswered(k, id, request);
+        if (request != nullptr) goal_report_unanswered(k, id, request);
     }
 }

@@ -19,7 +19,7 @@ static void cite_disruption(struct checks *k, const struct observation *o, node_
     history_cite_cause(k, o);
     check_cite(&k->found, 0, 0, "the shortest election timeout is %s",
                seconds_text(o->cluster->config.election_us_min).text);
-    node_id source = o->step->effects != NULL ? o->step->cause.source : 0;
+    node_id source = o->step->effects != nullptr ? o->step->cause.source : 0;
     if (source != 0) history_cite_state(k, source);
     if (o->node != leader) history_cite_contact(k, o->node, leader);
     else if (source == 0)
@@ -121,7 +121,7 @@ static void cite_transfer(struct checks *k, const struct goal *g) {
     if (cluster_view(k->cluster, g->transfer.target)->term <= g->term) return;
     FOR_EACH_NODE (id,
                    k->cluster->live_quorum & ~node_bit(g->leader) & ~node_bit(g->transfer.target))
-        if (history_vote(k, id, g->term + 1, g->transfer.target) == NULL) history_cite_state(k, id);
+        if (history_vote(k, id, g->term + 1, g->transfer.target) == nullptr) history_cite_state(k, id);
 }
 
 /* A leader that gives up a transfer usually does so on a timer, and then accepts commands again. */
@@ -150,10 +150,10 @@ void goal_report_transfer_refused(struct checks *k, const struct observation *o)
 static enum variant_id classify_disruption(const struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     const struct cause *cause = &o->step->cause;
-    if (history_role(k, g->transfer.target, g->term + 1, NODE_CANDIDATE) != NULL)
+    if (history_role(k, g->transfer.target, g->term + 1, NODE_CANDIDATE) != nullptr)
         return VARIANT_DISRUPTION_LOST;
     const uint64_t request_step = k->nodes[g->leader].history.transfer_step;
-    const bool is_asked = o->step->effects != NULL && cause->source == g->leader &&
+    const bool is_asked = o->step->effects != nullptr && cause->source == g->leader &&
                           request_step != 0 && cause->sent_step >= request_step;
     return is_asked && o->after->role == NODE_CANDIDATE && o->after->term == g->term + 1
                ? VARIANT_DISRUPTION_SUCCESSOR
@@ -196,7 +196,7 @@ void goal_report_misdirected_reply(struct checks *k, const struct cluster *c) {
                "n%u replied to a request that n%u had received", reply->node, reply->asked);
 }
 
-static const char *unless_empty(const char *text) { return text[0] != 0 ? text : NULL; }
+static const char *unless_empty(const char *text) { return text[0] != 0 ? text : nullptr; }
 
 /* The fields that the messages of all stalls have. */
 #define STALL_FIELDS(c, stall)                                                                     \
@@ -237,7 +237,7 @@ static void report_not_converged(struct checks *k, const struct cluster *c,
 
 static void report_removal(struct checks *k, const struct cluster *c) {
     const struct goal *g = &c->goal;
-    const char *reason = g->removal.is_refused ? "it has refused the last request" : NULL;
+    const char *reason = g->removal.is_refused ? "it has refused the last request" : nullptr;
     check_fail(&k->found, MESSAGE_REMOVAL_NOT_MADE, .node = g->leader, .term = g->term,
                .count = g->removal.requests, .target = g->removal.voter, .time_us = c->clock_us,
                .reason = reason);
@@ -283,7 +283,7 @@ void goal_report_stall(struct checks *k, const struct cluster *c,
         report_not_converged(k, c, stall);
     }
     struct violation *v = k->found.latest;
-    if (v == NULL) return;
+    if (v == nullptr) return;
     if (stall->lagging != 0) v->blamed = stall->lagging;
     v->is_final = k->found.skips_stages;
     stall_variant_add(k, stall);
@@ -296,6 +296,6 @@ void goal_report_stall(struct checks *k, const struct cluster *c,
     for (const struct evidence *e = stall->evidence; e < stall->evidence + stall->evidence_count;
          e++) {
         struct evidence *cited = check_cite(&k->found, e->step, e->node, "%s", e->text);
-        if (cited != NULL) cited->is_detail = e->is_detail;
+        if (cited != nullptr) cited->is_detail = e->is_detail;
     }
 }

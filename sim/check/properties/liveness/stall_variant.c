@@ -20,7 +20,7 @@ static bool is_recent(const struct stall_report *stall, uint64_t step) {
 
 static bool is_elected_again(const struct checks *k, const struct stall_report *stall) {
     const struct leader_record *r = leader_of(k, k->term_max);
-    return r != NULL && is_recent(stall, r->step);
+    return r != nullptr && is_recent(stall, r->step);
 }
 
 /* ---- without a leader ---- */
@@ -108,7 +108,7 @@ static enum variant_id classify_election(const struct checks *k, const struct st
 static bool has_heard(const struct checks *k, const struct stall_report *stall, node_id id,
                       node_id peer) {
     const struct history_packet *p = history_packet(k, id, peer);
-    return p != NULL && is_recent(stall, p->step);
+    return p != nullptr && is_recent(stall, p->step);
 }
 
 static bool is_prefix(const struct checks *k, node_id id, node_id leader) {
@@ -191,7 +191,7 @@ static node_id find_suspect(enum variant_id variant, node_id leader, node_id lag
 
 void stall_variant_add(struct checks *k, const struct stall_report *stall) {
     const struct violation *v = k->found.latest;
-    if (v == NULL || !variant_is_of(VARIANT_STALL_ADVANCING, v->message)) return;
+    if (v == nullptr || !variant_is_of(VARIANT_STALL_ADVANCING, v->message)) return;
     kv_report_stall(k);
     if (stall->middle_step == 0 || !k->has_history || !sees(k, SEES_ROLE)) return;
     node_id leader = cluster_leader(k->cluster, k->cluster->live_quorum);
@@ -203,11 +203,11 @@ void stall_variant_add(struct checks *k, const struct stall_report *stall) {
 void stall_variant_add_blocked_call(struct checks *k, node_id id) {
     static const char mark[] = "blocked in ";
     const struct cluster *c = k->cluster;
-    if (k->found.latest == NULL || id == 0 || sees(k, SEES_WHOLE_EVENTS)) return;
-    const char *line = c->processes[id].is_alive ? c->driver->stacks(c, id) : NULL;
-    while (line != NULL && strncmp(line, mark, strlen(mark)) != 0) {
+    if (k->found.latest == nullptr || id == 0 || sees(k, SEES_WHOLE_EVENTS)) return;
+    const char *line = c->processes[id].is_alive ? c->driver->stacks(c, id) : nullptr;
+    while (line != nullptr && strncmp(line, mark, strlen(mark)) != 0) {
         line = strchr(line, '\n');
-        if (line != NULL) line++;
+        if (line != nullptr) line++;
     }
-    if (line != NULL) violation_set_blocked_call(k->found.latest, line + strlen(mark));
+    if (line != nullptr) violation_set_blocked_call(k->found.latest, line + strlen(mark));
 }

@@ -80,7 +80,7 @@ void check_log_append(struct checks *k, const struct observation *o) {
     uint64_t from = o->changed_from, last = o->after->last;
     assert(from > log->base && from <= log->last + 1); /* The contract of node.h. */
     tree_id parent = shadow_at(log, from - 1);
-    for (uint64_t i = from; i <= last && k->found.undecided == NULL; i++) {
+    for (uint64_t i = from; i <= last && k->found.undecided == nullptr; i++) {
         struct node_entry entry = observed_entry(o, i);
         parent = add_record(k, o, parent, &entry);
         provenance_append(k, o, i, parent);

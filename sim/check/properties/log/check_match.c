@@ -64,7 +64,7 @@ static bool is_peer(const struct checks *k, const struct observation *o, node_id
 void check_match_note_doubt(struct checks *k, const struct observation *o) {
     node_set *doubted = &k->nodes[o->node].doubted;
     if (o->step->event == HOSTED_DISCONNECTED) *doubted = cluster_ids(o->cluster);
-    if (o->step->source != 0 && o->step->received == NULL) *doubted |= node_bit(o->step->source);
+    if (o->step->source != 0 && o->step->received == nullptr) *doubted |= node_bit(o->step->source);
 }
 
 static void check_lowered(struct checks *k, const struct observation *o, node_id peer,

@@ -91,7 +91,7 @@ static void report_other_log(struct checks *k, const struct observation *o, tree
         cite_appended(k, o->node, first, own);
     cite_created(k, record);
     if (are_rivals) cite_rival_entries(k, own, others);
-    else if (leader_of(k, r->term) != NULL)
+    else if (leader_of(k, r->term) != nullptr)
         history_cite_victory(k, leader_of(k, r->term)->leader, r->term);
     if (r->origin.node == o->node) cite_copy(k, o->node, r->index, rival);
 }
@@ -105,7 +105,7 @@ void log_report_mismatch(struct checks *k, const struct observation *o, tree_id 
     bool is_same_entry = r->body == record_of(k, rival)->body;
     bool had_it = is_same_entry && r->index > before.base && r->index <= before.last &&
                   tree_ancestor(&k->tree, before.record, r->index) == rival;
-    bool has_deleted = is_same_entry && provenance_loss(k, o->node, r->index, rival) != NULL;
+    bool has_deleted = is_same_entry && provenance_loss(k, o->node, r->index, rival) != nullptr;
     bool follows_snapshot = r->index == n->memory.base + 1;
     if (follows_snapshot && (had_it || has_deleted)) report_kept_suffix(k, o, record, rival);
     else if (had_it) report_kept_successor(k, o, record, rival);
@@ -121,7 +121,7 @@ void log_report_truncation(struct checks *k, const struct observation *o) {
     tree_id record = is_known ? shadow_at(&n->memory, index) : 0;
     check_fail(&k->found, MESSAGE_LOG_TRUNCATED, .node = o->node, .term = o->after->term,
                .index = o->before->last, .last = o->after->last,
-               .entry = is_known ? record_text(k, record).text : NULL,
+               .entry = is_known ? record_text(k, record).text : nullptr,
                .node_step = is_known ? n->provenance.appended[index % NODE_LOG_MAX].step : 0);
     history_cite_victory(k, o->node, o->after->term);
     if (is_known) cite_appended(k, o->node, index, record);

@@ -49,8 +49,8 @@ void match_report_untrue(struct checks *k, node_id id, node_id peer) {
     check_fail(
         &k->found, MESSAGE_MATCH_NOT_DURABLE, .node = id, .term = term, .peer = peer,
         .index = match, .node_step = set_step != k->found.step ? set_step : 0,
-        .last = k->nodes[id].memory.last, .entry = record != 0 ? record_text(k, record).text : NULL,
-        .reason = record != 0 ? missing_copies_text(k, node_bit(peer), match, record).text : NULL);
+        .last = k->nodes[id].memory.last, .entry = record != 0 ? record_text(k, record).text : nullptr,
+        .reason = record != 0 ? missing_copies_text(k, node_bit(peer), match, record).text : nullptr);
     const enum variant_id variant = classify(k, id, peer, record);
     check_variant(&k->found, variant);
     cite_created(k, record);

@@ -21,7 +21,7 @@ static void match_entry(struct wire_checker *w, wire_id id, struct log_key previ
     terms_note_entry(&w->terms, entry);
     struct term_record *t = terms_find(&w->terms, e->term);
     const bool knows_previous = previous.term != 0 || previous.index == 0;
-    if (t == NULL || !knows_previous) return;
+    if (t == nullptr || !knows_previous) return;
     if (t->has_sent_entry || previous.term > e->term)
         findings_count(w->found, CASE_WIRE_KNOWN_ENTRY);
     t->has_sent_entry = true;
@@ -121,7 +121,7 @@ static bool judge_entry(struct wire_checker *w, wire_id id, const struct term_re
     entry->is_acknowledged = true;
     const struct arrival *snapshot = wire_snapshot_arrival(w, node, index);
     const struct arrival *first =
-        snapshot != NULL && (entry->message == 0 || snapshot->step < entry->step) ? snapshot
+        snapshot != nullptr && (entry->message == 0 || snapshot->step < entry->step) ? snapshot
                                                                                   : entry;
     if (first->message == 0) {
         report_unsent(w, id, t, index);
@@ -129,7 +129,7 @@ static bool judge_entry(struct wire_checker *w, wire_id id, const struct term_re
     }
     wire_require_term(w, id, t->term, first->term_promise);
     if (!w->judges_syncs || wire_judge_sync(w, node, first, CASE_WIRE_SYNCED_ENTRY))
-        return snapshot == NULL;
+        return snapshot == nullptr;
     check_fail(w->found, MESSAGE_WIRE_UNSYNCED_ENTRY, .node = node, .index = index,
                .entry_term = term);
     const bool has_crashed = first->step <= w->nodes[node].crash_step;
@@ -144,7 +144,7 @@ static bool judge_entry(struct wire_checker *w, wire_id id, const struct term_re
 void wire_judge_acknowledgement(struct wire_checker *w, wire_id id) {
     const struct wire_message *m = wire_at(w->log, id);
     struct term_record *t = terms_find(&w->terms, m->term);
-    if (t == NULL || t->leader != m->target) return;
+    if (t == nullptr || t->leader != m->target) return;
     wire_promise_term(w, id);
     struct shown_entry *promise = &t->promises[m->source];
     if (promise->message > w->nodes[m->source].before_loss && m->index <= promise->entry.index)
@@ -163,7 +163,7 @@ void wire_judge_acknowledgement(struct wire_checker *w, wire_id id) {
 void wire_judge_rejection(struct wire_checker *w, wire_id id) {
     const struct wire_message *m = wire_at(w->log, id);
     const struct term_record *t = terms_find(&w->terms, m->term);
-    if (t == NULL || t->leader != m->target || m->hint >= m->index) return;
+    if (t == nullptr || t->leader != m->target || m->hint >= m->index) return;
     const struct arrival append =
         *wire_arrival(w, (struct arrival_name){m->source, ARRIVED_APPEND, m->term, m->index});
     const struct log_key entry = wire_still_held(w, m->source, append.held);

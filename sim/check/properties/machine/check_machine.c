@@ -9,7 +9,7 @@
 void check_machine_reset(struct checks *k, const struct cluster_config *config) {
     check_set checks = CHECK_OF_MACHINES | check_bit(CHECK_CONTRACT);
     bool is_wanted = k->has_own_machine || config->node_seed != 0;
-    k->has_machine = k->replicas != NULL && is_wanted && (k->found.enabled & checks) != 0;
+    k->has_machine = k->replicas != nullptr && is_wanted && (k->found.enabled & checks) != 0;
     if (!k->has_machine) return;
     replicas_set_files_model(k->replicas,
                              (struct files_model){.has_strict_names = config->strict_names != 0,
@@ -80,18 +80,18 @@ static void note_place(const struct observation *o) {
 /* The machines keep their violation, so a postponed one comes again with each later fact. */
 static void report_finding(struct checks *k, const struct observation *o, bool was_found) {
     const struct violation *violation = replicas_violation(k->replicas);
-    if (violation != NULL) findings_add(&k->found, violation);
-    if (violation != NULL && !was_found) machine_report_history(k, o);
-    if (replicas_undecided(k->replicas) != NULL)
+    if (violation != nullptr) findings_add(&k->found, violation);
+    if (violation != nullptr && !was_found) machine_report_history(k, o);
+    if (replicas_undecided(k->replicas) != nullptr)
         k->found.undecided = replicas_undecided(k->replicas);
 }
 
 void check_machine_fact(struct checks *k, const struct observation *o) {
     const struct fact *fact = o->fact;
     const struct node_effects *e = o->step->effects;
-    bool was_found = replicas_violation(k->replicas) != NULL;
+    bool was_found = replicas_violation(k->replicas) != nullptr;
     count_case(k, CASE_MACHINE_EVENT);
-    if (o->cluster->place != NULL) note_place(o);
+    if (o->cluster->place != nullptr) note_place(o);
     uint64_t now_us = cluster_node_us(o->cluster, o->node);
     replicas_set_clocks(k->replicas, now_us, now_us + cluster_wall_offset_us(o->cluster, o->node));
     if (fact->type == FACT_START) start_machine(k, o);

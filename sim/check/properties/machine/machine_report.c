@@ -11,7 +11,7 @@ typedef unsigned long long ull; /* For printf. */
 static void cite_last_crash(struct checks *k, node_id id) {
     const struct history_event *crash = history_last_crash(k, id);
     const char *event = reopen_last_crash(k->replicas, id);
-    if (crash == NULL || event == NULL) history_cite(k, id, crash);
+    if (crash == nullptr || event == nullptr) history_cite(k, id, crash);
     else
         history_mark_crash(check_cite(&k->found, crash->step, id,
                                       "n%u %s; for its store that was %s", id,

@@ -18,7 +18,7 @@ static bool may_lack_members(struct checks *k, const struct observation *o,
 }
 
 void check_config_compare(struct checks *k, const struct observation *o) {
-    if (k->found.undecided != NULL) return;
+    if (k->found.undecided != nullptr) return;
     struct node_members members = cluster_members(o->cluster, o->node);
     bool may_differ = !sees(k, SEES_FIRST_MEMBERS) && may_lack_members(k, o, &members);
     enum message_id message = shadow_acts_on_apply(&k->nodes[o->node]) ? MESSAGE_MEMBERS_NOT_APPLIED

@@ -105,7 +105,7 @@ void config_report_members(struct checks *k, const struct observation *o,
                   is_of_restored(k, o->node, used) ? VARIANT_UNDO_SNAPSHOT : step_variant(k, o));
     cite_configuration(k, o->node,
                        record_of(k, shadow_at(log, shadow_config_index(n)))->members_index);
-    bool is_step = o->fact != NULL && o->fact->type == FACT_STEP && !o->is_first_of_incarnation;
+    bool is_step = o->fact != nullptr && o->fact->type == FACT_STEP && !o->is_first_of_incarnation;
     if (is_step && o->after->snapshot.index > o->before->commit && o->step->cause.source != 0)
         check_cite(&k->found, k->found.step, o->node, "n%u got a snapshot at index %" PRIu64,
                    o->node, cluster_own_index(k->cluster, o->after->snapshot.index));
@@ -113,7 +113,7 @@ void config_report_members(struct checks *k, const struct observation *o,
         check_cite(&k->found, k->found.step, o->node,
                    "n%u removed its entries from index %" PRIu64 " on", o->node,
                    cluster_own_index(k->cluster, o->changed_from));
-    if (o->is_first_of_incarnation || (o->fact != NULL && o->fact->type == FACT_START))
+    if (o->is_first_of_incarnation || (o->fact != nullptr && o->fact->type == FACT_START))
         history_cite_restart(k, o->node, 0);
     else history_cite_cause(k, o);
 }

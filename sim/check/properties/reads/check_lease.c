@@ -20,7 +20,7 @@ static void note_lease_reply(struct checks *k, const struct observation *o, uint
 
 /* True if the packet leaves in the event of a packet from `source`, and not from a stalled task. */
 static bool is_prompt_reply(const struct observation *o, node_id source) {
-    return o->step->effects != NULL && o->step->node == o->node &&
+    return o->step->effects != nullptr && o->step->node == o->node &&
            o->step->cause.source == source && !cluster_may_have_delayed_task(o->cluster, o->node);
 }
 
@@ -38,7 +38,7 @@ static void check_support(struct checks *k, const struct observation *o, enum me
                           node_id candidate, uint64_t term) {
     const struct read_shadow *r = &k->nodes[o->node].read;
     const struct leader_record *l = leader_of(k, r->replied_term);
-    if (r->replied_term == 0 || l == NULL || term <= l->term || candidate == o->node) return;
+    if (r->replied_term == 0 || l == nullptr || term <= l->term || candidate == o->node) return;
     if (candidate == l->leader) return;
     if (!k->has_lease_read) return;
     count_case(k, message_table[message].judges);
@@ -65,7 +65,7 @@ static void check_support(struct checks *k, const struct observation *o, enum me
 
 void check_lease_prevote(struct checks *k, const struct observation *o) {
     const struct promise *p = &o->fact->u.promise;
-    if (o->step->effects != NULL && o->step->node == o->node)
+    if (o->step->effects != nullptr && o->step->node == o->node)
         check_support(k, o, MESSAGE_PREVOTE_WITHIN_LEASE, p->candidate, p->term + 1);
 }
 
@@ -73,10 +73,10 @@ void check_lease_prevote(struct checks *k, const struct observation *o) {
 void check_lease_promise(struct checks *k, const struct observation *o) {
     const struct promise *p = &o->fact->u.promise;
     const struct leader_record *l = leader_of(k, p->term);
-    if (o->step->effects == NULL || o->step->cause.step == 0) return;
+    if (o->step->effects == nullptr || o->step->cause.step == 0) return;
     if (p->type == PROMISE_VOTE)
         check_support(k, o, MESSAGE_VOTE_WITHIN_LEASE, p->candidate, p->term);
-    else if (l != NULL)
+    else if (l != nullptr)
         note_lease_reply(k, o, p->term,
                          is_prompt_reply(o, l->leader) ? LEASE_REPLY_PROMPT : LEASE_REPLY_LATE);
 }
@@ -89,7 +89,7 @@ static void note_election(struct checks *k, const struct observation *o) {
     if (cause->has_promise) return;
     k->nodes[o->node].read.requested_term = o->after->term;
     const struct leader_record *l = leader_of(k, o->after->term - 1);
-    if (l == NULL || l->leader != cause->source || unseen_spans_events(k, o->node)) return;
+    if (l == nullptr || l->leader != cause->source || unseen_spans_events(k, o->node)) return;
     if (cause->sent_step < l->step) return; /* A candidate may grant a pre-vote, and not mark it. */
     k->nodes[l->leader].read.successor = o->node;
     k->nodes[l->leader].read.succeeded_term = l->term;

@@ -10,9 +10,9 @@
 #include "cluster/world/command.h"
 #include "read_report.h"
 
-/* Returns NULL for a handle that no client can have. */
+/* Returns nullptr for a handle that no client can have. */
 static struct read_record *record_of_read(struct checks *k, uint64_t handle) {
-    if (client_of(handle) > CONFIG_CLIENTS_MAX) return NULL;
+    if (client_of(handle) > CONFIG_CLIENTS_MAX) return nullptr;
     return &k->reads[client_of(handle)][number_of(handle) % CHECK_READS_MAX];
 }
 
@@ -21,7 +21,7 @@ void check_read_begin(struct checks *k, const struct observation *o) {
     uint64_t handle = o->fact->u.read.handle;
     struct read_record *read = record_of_read(k, handle);
     node_id id = o->step->node;
-    if (read == NULL || read->handle >= handle) return;
+    if (read == nullptr || read->handle >= handle) return;
     uint32_t slots = (uint32_t)(read - k->reads[client_of(handle)]) + 1;
     if (k->read_slots[client_of(handle)] < slots) k->read_slots[client_of(handle)] = slots;
     *read = (struct read_record){
@@ -48,7 +48,7 @@ static bool is_confirmed(struct checks *k, const struct observation *o,
 /* A read is linearizable if it was valid at any time since it began. A node of node.h decides and serves
  * it in one step. */
 static bool has_begun_after(const struct checks *k, const struct read_record *read, uint64_t step) {
-    return sees(k, SEES_EVERY_STEP) || (read != NULL && read->step > step);
+    return sees(k, SEES_EVERY_STEP) || (read != nullptr && read->step > step);
 }
 
 /* The target of a leadership transfer is elected without waiting for any timeout (D 3.10). */
@@ -70,7 +70,7 @@ static void check_lease(struct checks *k, const struct observation *o,
 static void check_newer_leader(struct checks *k, const struct observation *o,
                                const struct read_record *read) {
     const struct leader_record *newest = leader_of(k, k->term_max);
-    if (newest != NULL && newest->term > o->after->term && has_begun_after(k, read, newest->step))
+    if (newest != nullptr && newest->term > o->after->term && has_begun_after(k, read, newest->step))
         read_report_stale_lease(k, o, newest);
 }
 
@@ -80,21 +80,21 @@ void check_read_index(struct checks *k, const struct observation *o) {
     const struct client_operation *read =
         operations_find(&k->outcomes.operations, OPERATION_READ, o->fact->u.read.handle);
     uint64_t index = o->fact->u.read.read_index;
-    if (index == 0 || read == NULL) return;
+    if (index == 0 || read == nullptr) return;
     const struct client_reply *floor = client_checker_floor(&k->outcomes, read->replies);
-    if (floor != NULL) count_case(k, CASE_READ_INDEX);
-    if (floor != NULL && index < floor->position) client_report_read_index(k, o, read, floor);
+    if (floor != nullptr) count_case(k, CASE_READ_INDEX);
+    if (floor != nullptr && index < floor->position) client_report_read_index(k, o, read, floor);
 }
 
 /* A leader without a view may have reached a later term, so only its round trips are checked. */
 void check_read_serve(struct checks *k, const struct observation *o) {
     const struct read_record *read = record_of_read(k, o->fact->u.read.handle);
-    if (read != NULL && read->handle != o->fact->u.read.handle) read = NULL;
+    if (read != nullptr && read->handle != o->fact->u.read.handle) read = nullptr;
     bool is_lease = o->fact->u.read.is_lease && o->after->role == NODE_LEADER &&
                     unseen_still_leads(k, o->node, o->after->term);
     if (is_lease) count_case(k, CASE_LEASE_READ);
     if (is_lease && sees(k, SEES_CONTACT)) check_newer_leader(k, o, read);
-    if (read == NULL || !round_trips_are_known(k)) return;
+    if (read == nullptr || !round_trips_are_known(k)) return;
     if (!is_lease && sees(k, SEES_DIRECT_REPLIES)) count_case(k, CASE_CONFIRMED_READ);
     if (is_lease) check_lease(k, o, read);
     else if (sees(k, SEES_DIRECT_REPLIES) && !is_confirmed(k, o, read))

@@ -27,7 +27,7 @@ static node_set peers_of(const struct checks *k, node_id leader) {
 static void cite_lease_reply(struct checks *k, node_id leader, node_id peer) {
     const struct history_packet *p = history_packet(k, leader, peer);
     uint64_t echo = k->nodes[leader].read.echo[peer];
-    if (p == NULL || echo == 0) {
+    if (p == nullptr || echo == 0) {
         check_cite(&k->found, 0, peer, "n%u has replied to no packet of n%u", peer, leader);
         return;
     }
@@ -79,7 +79,7 @@ void read_report_stale_lease(struct checks *k, const struct observation *o,
     history_cite_victory(k, newest->leader, newest->term);
     for (node_id id = 1; id <= k->node_count; id++) {
         const struct history_event *vote = history_vote(k, id, newest->term, newest->leader);
-        if (vote == NULL) continue;
+        if (vote == nullptr) continue;
         history_cite(k, id, vote);
         history_cite_contact(k, o->node, id);
     }
@@ -90,7 +90,7 @@ void read_report_stale_lease(struct checks *k, const struct observation *o,
 static bool has_only_rejected(const struct checks *k, node_id leader, node_id peer,
                               const struct read_record *read) {
     const struct history_packet *p = history_packet(k, leader, peer);
-    return p != NULL && p->echo_step >= read->step &&
+    return p != nullptr && p->echo_step >= read->step &&
            k->nodes[leader].read.echo[peer] < read->stamp;
 }
 
@@ -104,7 +104,7 @@ static void cite_reply(struct checks *k, node_id leader, node_id peer,
     const char *verdict = !is_fresh                               ? ": too old to count"
                           : node_set_has(members_voting(m), peer) ? ": counted"
                                                                   : ": no voter, not counted";
-    if (p == NULL) check_cite(f, 0, leader, "n%u has received no packet from n%u", leader, peer);
+    if (p == nullptr) check_cite(f, 0, leader, "n%u has received no packet from n%u", leader, peer);
     else if (is_fresh && p->echo_step < read->step)
         check_cite(f, 0, leader, "n%u has received a reply from n%u since the read began%s", leader,
                    peer, verdict);
@@ -136,10 +136,10 @@ static enum variant_id classify_replies(const struct checks *k, node_id leader,
     const struct node_members *m = shadow_acting(k, leader);
     node_set heard = node_bit(leader), fresh = shadow_replied_since(k, leader, read->stamp);
     const struct leader_record *last = leaders_last_victory(k, leader);
-    uint64_t victory = last != NULL ? last->step : 0;
+    uint64_t victory = last != nullptr ? last->step : 0;
     for (node_id id = 1; id <= k->node_count; id++) {
         const struct history_packet *p = history_packet(k, leader, id);
-        if (p == NULL || p->step < read->step) continue;
+        if (p == nullptr || p->step < read->step) continue;
         bool is_reply = p->echo_step != 0 && p->echo_step >= victory;
         if (is_reply || node_set_has(node_members_all(m), id)) heard |= node_bit(id);
         if (has_only_rejected(k, leader, id, read)) fresh |= node_bit(id);
@@ -154,16 +154,16 @@ static enum variant_id classify_replies(const struct checks *k, node_id leader,
 static void report_follower(struct checks *k, const struct observation *o,
                             const struct read_record *read) {
     const struct leader_record *l = leader_of(k, o->after->term);
-    node_id leader = l != NULL && l->leader != o->node ? l->leader : 0;
+    node_id leader = l != nullptr && l->leader != o->node ? l->leader : 0;
     const struct history_packet *p = history_packet(k, o->node, leader);
-    bool has_heard = p != NULL && p->echo_step >= read->step;
+    bool has_heard = p != nullptr && p->echo_step >= read->step;
     check_fail(&k->found, MESSAGE_FOLLOWER_UNCONFIRMED, .node = o->node,
                .client = client_of(read->handle), .term = o->after->term,
                .leader = has_heard ? leader : 0);
     node_id counter = has_heard ? leader : read->leader == o->node ? o->node : 0;
     check_variant(&k->found,
                   counter != 0 ? classify_replies(k, counter, read) : VARIANT_READ_NO_LEADER);
-    if (p != NULL)
+    if (p != nullptr)
         check_cite(&k->found, p->step, o->node,
                    "n%u received its last packet from leader n%u, sent in step %" PRIu64, o->node,
                    leader, p->sent_step);

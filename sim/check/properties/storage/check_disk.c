@@ -164,7 +164,7 @@ static bool holds_snapshot(const struct checks *k, node_id id, const struct disk
 static bool holds_disk(const struct checks *k, const struct observation *o) {
     const struct node_shadow *n = &k->nodes[o->node];
     const struct disk *d = &o->cluster->disks[o->node];
-    bool is_cut = o->fact != NULL && o->fact->type == FACT_CORRUPTION;
+    bool is_cut = o->fact != nullptr && o->fact->type == FACT_CORRUPTION;
     if (n->term != d->term || n->vote != d->vote) return false;
     if (is_cut && o->fact->u.corrupted == 1) return true; /* The snapshot may be lost, too. */
     return holds_snapshot(k, o->node, d) && holds_log(k, n, d, is_cut);

@@ -42,8 +42,8 @@ static void check_only_vote(struct checks *k, const struct observation *o,
 /* True if the node's durable vote is for a node that may have won the term without it. */
 static bool has_stored_winner(struct checks *k, const struct observation *o, uint64_t term) {
     const struct node_view *durable =
-        sees(k, SEES_PROBES) ? durable_view(o->cluster, o->node) : NULL;
-    return durable != NULL && durable->term == term && durable->vote != 0 &&
+        sees(k, SEES_PROBES) ? durable_view(o->cluster, o->node) : nullptr;
+    return durable != nullptr && durable->term == term && durable->vote != 0 &&
            is_for_winner(k, o, MESSAGE_VOTE_NOT_DURABLE, durable->vote, term);
 }
 
@@ -91,7 +91,7 @@ static bool is_of_leader(const struct checks *k, const struct observation *o,
     const struct node_shadow *n = &k->nodes[o->node];
     const struct leader_record *r = leader_of(k, p->term);
     uint64_t term = sees(k, SEES_DISK) ? n->term : o->after->term;
-    if (r == NULL || term != p->term || p->index <= k->tree.base) return true;
+    if (r == nullptr || term != p->term || p->index <= k->tree.base) return true;
     if (p->index > r->last) return p->index_term == p->term;
     tree_id of_leader = tree_ancestor(&k->tree, r->record, p->index);
     if (!sees(k, SEES_DISK)) return record_of(k, of_leader)->term == p->index_term;
@@ -145,13 +145,13 @@ void check_promise_replicated(struct checks *k, const struct observation *o) {
     if (term == o->before->last_term || term < o->before->term || o->is_first_of_incarnation)
         return;
     const struct leader_record *r = leader_of(k, term);
-    const node_id leader = r != NULL ? r->leader : find_blocked_winner(k, term);
+    const node_id leader = r != nullptr ? r->leader : find_blocked_winner(k, term);
     if (leader == 0 || leader == o->node) return;
     count_case(k, CASE_REPLICATED_TERM);
     /* A node that cannot recover leads no term again. */
     if (node_set_has(c->unrecoverable, leader) || durable_has_term(k, c, leader, term)) return;
     bool has_crashed =
-        r != NULL && (!k->nodes[leader].is_alive || cluster_view(c, leader)->term < term);
+        r != nullptr && (!k->nodes[leader].is_alive || cluster_view(c, leader)->term < term);
     if (!is_exempt(k, EXEMPTION_CORRUPTED_TERM, MESSAGE_LEADER_TERM_NOT_DURABLE,
                    has_crashed && c->config.file_corruption != 0))
         promise_report_leader_term(k, o, leader, term);

@@ -101,7 +101,7 @@ void promise_report_leader_term(struct checks *k, const struct observation *o, n
     const struct history_event *start = history_role(k, leader, term, NODE_CANDIDATE);
     history_cite(k, leader, start);
     history_cite_victory(k, leader, term);
-    if (start != NULL) history_cite_crash(k, leader, start->step);
+    if (start != nullptr) history_cite_crash(k, leader, start->step);
     history_cite_packet(k, o);
     check_cite(&k->found, k->found.step, o->node, "n%u appended entry %" PRIu64 " of term %" PRIu64,
                o->node, cluster_own_index(c, o->after->last), term);

@@ -10,7 +10,7 @@
  * shares a result among states that differ in other nodes. */
 static bool is_wanted(const struct checks *k) {
     const struct findings *f = &k->found;
-    return f->latest != NULL && f->latest->needs_harm &&
+    return f->latest != nullptr && f->latest->needs_harm &&
            !findings_ignore_latest(f, f->latest->check) && k->has_history && sees(k, SEES_LOG);
 }
 
@@ -80,7 +80,7 @@ void consequence_of_victory(struct checks *k, node_id leader, uint64_t term) {
 /* True if the candidate has won, or wins once the votes that were cast for it arrive. */
 static bool is_winning(const struct checks *k, node_id candidate, uint64_t term, node_id voter) {
     const struct node_view *own = cluster_view(k->cluster, candidate);
-    if (leader_of(k, term) != NULL) return leaders_has(k, term, candidate);
+    if (leader_of(k, term) != nullptr) return leaders_has(k, term, candidate);
     if (own->role == NODE_LEADER && own->term == term) return true; /* In this very step. */
     if (!unseen_has_view(k, candidate) || own->role != NODE_CANDIDATE || own->term != term)
         return false;

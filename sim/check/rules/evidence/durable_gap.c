@@ -7,26 +7,26 @@
 #include "cluster/world/probe.h"
 #include "history_cite.h"
 
-/* The node after a crash that loses no write. NULL: it would fail, or never crashes, or its
+/* The node after a crash that loses no write. nullptr: it would fail, or never crashes, or its
  * writes are effects, which reach no file before they are durable. */
 static const struct probe *written_state(const struct checks *k, node_id id) {
-    if (!node_may_crash(k->cluster->impl) || sees(k, SEES_EFFECTS)) return NULL;
+    if (!node_may_crash(k->cluster->impl) || sees(k, SEES_EFFECTS)) return nullptr;
     const struct probe *p = probe_written(k->cluster, id);
-    return p->has_failed ? NULL : p;
+    return p->has_failed ? nullptr : p;
 }
 
 static const struct pending_write *pending_at(const struct node_shadow *n, uint32_t nth) {
     return &n->writes[(n->first + nth) % DISK_WRITES_MAX];
 }
 
-/* The written state lacks what the node has had since `event`, which may be NULL. */
+/* The written state lacks what the node has had since `event`, which may be nullptr. */
 static enum durable_gap gap_since(const struct checks *k, node_id id,
                                   const struct history_event *event) {
-    if (history_crash_after(k, id, event) != NULL) return GAP_FORGOTTEN;
+    if (history_crash_after(k, id, event) != nullptr) return GAP_FORGOTTEN;
     if (sees(k, SEES_DISK)) return GAP_UNWRITTEN;
     if (!k->cluster->processes[id].is_alive) return GAP_UNKNOWN; /* Its crash may have taken it. */
     const struct files *files = k->cluster->disk_driver->files(k->cluster, id);
-    bool is_change = event != NULL && event->type == HISTORY_CHANGE;
+    bool is_change = event != nullptr && event->type == HISTORY_CHANGE;
     return is_change && event->written_before == files_last(files) ? GAP_UNWRITTEN
                                                                    : GAP_NOT_RESTORED;
 }
@@ -38,13 +38,13 @@ enum durable_gap durable_term_gap(struct checks *k, node_id id, uint64_t term) {
             if (pending_at(n, i)->has_vote && pending_at(n, i)->term >= term) return GAP_UNSYNCED;
     } else {
         const struct probe *p = written_state(k, id);
-        if (p == NULL) return GAP_UNKNOWN;
+        if (p == nullptr) return GAP_UNKNOWN;
         if (p->view.term >= term) return GAP_UNSYNCED;
     }
     if (cluster_view(k->cluster, id)->term < term && !unseen_is_behind(k, id)) return GAP_ABSENT;
     const struct history_event *entered = history_term(k, id, term);
-    bool has_entered_again = history_crash_after(k, id, entered) != NULL;
-    return gap_since(k, id, has_entered_again ? NULL : entered);
+    bool has_entered_again = history_crash_after(k, id, entered) != nullptr;
+    return gap_since(k, id, has_entered_again ? nullptr : entered);
 }
 
 enum durable_gap durable_vote_gap(struct checks *k, node_id id, uint64_t term, node_id candidate) {
@@ -59,13 +59,13 @@ enum durable_gap durable_vote_gap(struct checks *k, node_id id, uint64_t term, n
         }
     } else {
         const struct probe *p = written_state(k, id);
-        if (p == NULL) return has_vote || vote != NULL ? GAP_UNKNOWN : GAP_ABSENT;
+        if (p == nullptr) return has_vote || vote != nullptr ? GAP_UNKNOWN : GAP_ABSENT;
         if (p->view.term == term && p->view.vote == candidate) return GAP_UNSYNCED;
-        if (p->view.term > term) return vote != NULL ? GAP_UNKNOWN : GAP_ABSENT;
+        if (p->view.term > term) return vote != nullptr ? GAP_UNKNOWN : GAP_ABSENT;
     }
-    if (vote == NULL && !has_vote) return GAP_ABSENT;
-    bool has_voted_again = has_vote && history_crash_after(k, id, vote) != NULL;
-    return gap_since(k, id, has_voted_again ? NULL : vote);
+    if (vote == nullptr && !has_vote) return GAP_ABSENT;
+    bool has_voted_again = has_vote && history_crash_after(k, id, vote) != nullptr;
+    return gap_since(k, id, has_voted_again ? nullptr : vote);
 }
 
 /* Returns 0 if the log has no entry there. */
@@ -99,12 +99,12 @@ enum durable_gap durable_entry_gap(struct checks *k, node_id id, uint64_t index,
         return is_in_memory ? GAP_UNWRITTEN : GAP_ABSENT;
     }
     const struct probe *p = written_state(k, id);
-    if (p != NULL && (index <= p->view.snapshot.index || term_in_probe(p, index) == term))
+    if (p != nullptr && (index <= p->view.snapshot.index || term_in_probe(p, index) == term))
         return GAP_UNSYNCED;
     /* A view that is behind may lack an entry that the node has, or have one that it has replaced. */
     if (unseen_is_behind(k, id)) return GAP_UNKNOWN;
     if (!is_in_memory) return GAP_ABSENT;
-    return p != NULL ? gap_since(k, id, NULL) : GAP_UNKNOWN;
+    return p != nullptr ? gap_since(k, id, nullptr) : GAP_UNKNOWN;
 }
 
 /* ---- the same in words ---- */
@@ -129,7 +129,7 @@ static void add_losses(struct text *t, const struct checks *k, node_id id, enum 
         if (gap == GAP_UNSYNCED) text_add(t, ", because its write is still pending");
     } else if (count == 0 && !k->cluster->processes[id].is_alive) {
         const struct files *files = k->cluster->disk_driver->files(k->cluster, id);
-        if (files != NULL && files_lost(files)[0] != 0)
+        if (files != nullptr && files_lost(files)[0] != 0)
             text_add(t, "; its crash has lost %s", files_lost(files));
     } else if (count == 0) {
         if (gap == GAP_UNSYNCED) text_add(t, ", because it writes only later in its event");
@@ -144,11 +144,11 @@ static void add_losses(struct text *t, const struct checks *k, node_id id, enum 
 }
 
 void durable_cite_vote(struct checks *k, node_id id, enum durable_gap gap) {
-    if (k->found.latest == NULL) return;
+    if (k->found.latest == nullptr) return;
     const struct node_shadow *n = &k->nodes[id];
     const struct node_view stored = {.term = n->term, .vote = n->vote};
     const struct node_view *v = sees(k, SEES_DISK) ? &stored : durable_view(k->cluster, id);
-    if (v == NULL) {
+    if (v == nullptr) {
         history_cite_state(k, id);
         return;
     }
@@ -170,7 +170,7 @@ static void add_log(struct text *t, const struct cluster *c, uint64_t index, uin
 }
 
 void durable_cite_entry(struct checks *k, node_id id, uint64_t index, uint64_t term) {
-    if (k->found.latest == NULL) return;
+    if (k->found.latest == nullptr) return;
     const struct node_shadow *n = &k->nodes[id];
     enum durable_gap gap = durable_entry_gap(k, id, index, term);
     char line[EVIDENCE_TEXT_SIZE];
@@ -182,7 +182,7 @@ void durable_cite_entry(struct checks *k, node_id id, uint64_t index, uint64_t t
     } else if (sees(k, SEES_DISK)) {
         text_add(&t, "n%u would restart with ", id);
         add_log(&t, k->cluster, index, term_in(k, &n->disk, index), n->disk.last);
-    } else if (durable_view(k->cluster, id) != NULL) {
+    } else if (durable_view(k->cluster, id) != nullptr) {
         const struct probe *p = probe_durable(k->cluster, id);
         text_add(&t, "n%u would restart with ", id);
         add_log(&t, k->cluster, index, term_in_probe(p, index), p->view.last);

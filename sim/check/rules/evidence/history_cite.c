@@ -35,7 +35,7 @@ const struct history_event *history_vote(const struct checks *k, node_id voter, 
         bool is_vote = e->has_cast_vote || e->type == HISTORY_VOTE_SENT;
         if (is_vote && e->term == term && e->vote == candidate) return e;
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct history_event *history_last_vote(const struct checks *k, node_id voter,
@@ -44,7 +44,7 @@ const struct history_event *history_last_vote(const struct checks *k, node_id vo
         const struct history_event *e = event_at(k, voter, i - 1);
         if (e->has_cast_vote && e->term <= term && e->vote == candidate) return e;
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct history_event *history_role(const struct checks *k, node_id id, uint64_t term,
@@ -54,7 +54,7 @@ const struct history_event *history_role(const struct checks *k, node_id id, uin
         bool is_new = e->is_new_term || e->is_new_role || e->type == HISTORY_START;
         if (is_new && e->term == term && e->role == role) return e;
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct history_event *history_term(const struct checks *k, node_id id, uint64_t term) {
@@ -62,15 +62,15 @@ const struct history_event *history_term(const struct checks *k, node_id id, uin
         const struct history_event *e = event_at(k, id, i);
         if ((e->is_new_term || e->type == HISTORY_START) && e->term == term) return e;
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct history_event *history_crash_after(const struct checks *k, node_id id,
                                                 const struct history_event *event) {
-    if (event == NULL) return NULL;
+    if (event == nullptr) return nullptr;
     for (uint64_t i = number_in_run(k, id, event) + 1; i < end(k, id); i++)
         if (event_at(k, id, i)->type == HISTORY_CRASH) return event_at(k, id, i);
-    return NULL;
+    return nullptr;
 }
 
 const struct history_event *history_crash_since(const struct checks *k, node_id id, uint64_t step) {
@@ -78,22 +78,22 @@ const struct history_event *history_crash_since(const struct checks *k, node_id 
         const struct history_event *e = event_at(k, id, i);
         if (e->type == HISTORY_CRASH && e->step >= step) return e;
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool may_have_stood(const struct checks *k, node_id id, uint64_t term) {
     const struct node_view *v = cluster_view(k->cluster, id);
     if (first(k, id) > 0 || k->nodes[id].unseen.interrupted_term >= term) return true;
-    if (!unseen_has_view(k, id) || (v->term > term && history_term(k, id, term) == NULL))
+    if (!unseen_has_view(k, id) || (v->term > term && history_term(k, id, term) == nullptr))
         return true;
-    return history_vote(k, id, term, id) != NULL ||
-           history_role(k, id, term, NODE_CANDIDATE) != NULL ||
-           history_role(k, id, term, NODE_LEADER) != NULL;
+    return history_vote(k, id, term, id) != nullptr ||
+           history_role(k, id, term, NODE_CANDIDATE) != nullptr ||
+           history_role(k, id, term, NODE_LEADER) != nullptr;
 }
 
 uint64_t history_carried_term(const struct checks *k, node_id id,
                               const struct history_event *event) {
-    if (event == NULL || !event->is_new_term || event->vote == 0 || event->vote > k->node_count)
+    if (event == nullptr || !event->is_new_term || event->vote == 0 || event->vote > k->node_count)
         return 0;
     const uint64_t number = number_in_run(k, id, event);
     if (number == first(k, id) || may_have_stood(k, event->vote, event->term)) return 0;
@@ -104,31 +104,31 @@ uint64_t history_carried_term(const struct checks *k, node_id id,
 enum variant_id history_revote_variant(const struct checks *k, node_id voter, uint64_t term,
                                        node_id candidate) {
     const struct history_event *vote = history_vote(k, voter, term, candidate);
-    if (vote == NULL) vote = history_term(k, voter, term);
-    return history_crash_after(k, voter, vote) != NULL ? VARIANT_REVOTE_RESTART
+    if (vote == nullptr) vote = history_term(k, voter, term);
+    return history_crash_after(k, voter, vote) != nullptr ? VARIANT_REVOTE_RESTART
                                                        : VARIANT_REVOTE_OTHER;
 }
 
 const struct history_event *history_last_crash(const struct checks *k, node_id id) {
     for (uint64_t i = end(k, id); i > first(k, id); i--)
         if (event_at(k, id, i - 1)->type == HISTORY_CRASH) return event_at(k, id, i - 1);
-    return NULL;
+    return nullptr;
 }
 
 const struct history_packet *history_packet(const struct checks *k, node_id id, node_id peer) {
     const struct node_history *h = &k->nodes[id].history;
-    return k->has_history && node_set_has(h->heard, peer) ? &h->packets[peer] : NULL;
+    return k->has_history && node_set_has(h->heard, peer) ? &h->packets[peer] : nullptr;
 }
 
 const struct cause *history_input(const struct checks *k, const struct observation *o) {
     static const struct cause none = {.event = NODE_CONTINUE};
-    if (!k->has_history || o->step == NULL || o->step->effects == NULL) return &none;
+    if (!k->has_history || o->step == nullptr || o->step->effects == nullptr) return &none;
     const struct cause *input = &k->nodes[o->node].history.input;
     return o->step->cause.event == NODE_SAVED && input->step != 0 ? input : &o->step->cause;
 }
 
 const char *history_missing_members(const struct checks *k, node_id id) {
-    if (shadow_acting(k, id)->voters != 0) return NULL;
+    if (shadow_acting(k, id)->voters != 0) return nullptr;
     if (k->nodes[id].has_lost_first_members)
         return "a node that has lost its disk must wait until a leader sends it a configuration";
     return "a node outside the first configuration (config.voters) must wait until an entry of its "
@@ -166,7 +166,7 @@ static const char *lost_files(const struct checks *k, node_id id, const struct h
     const struct files *files = c->disk_driver->files(c, id);
     bool is_last = c->processes[id].is_alive ? e == history_last_crash(k, id)
                                              : e == event_at(k, id, end(k, id) - 1);
-    return files != NULL && is_last && sees(k, SEES_ROLE) ? files_lost(files) : "";
+    return files != nullptr && is_last && sees(k, SEES_ROLE) ? files_lost(files) : "";
 }
 
 static void cite_crash(struct checks *k, node_id id, const struct history_event *e) {
@@ -177,7 +177,7 @@ static void cite_crash(struct checks *k, node_id id, const struct history_event 
 }
 
 void history_cite(struct checks *k, node_id id, const struct history_event *e) {
-    if (e == NULL) return;
+    if (e == nullptr) return;
     switch (e->type) {
     case HISTORY_CHANGE: cite_change(k, id, e); return;
     case HISTORY_VOTE_SENT:
@@ -202,7 +202,7 @@ void history_cite(struct checks *k, node_id id, const struct history_event *e) {
 
 void history_cite_from(struct checks *k, node_id id, const struct history_event *event) {
     enum { KEPT_AT_EACH_END = 4 };
-    if (event == NULL) return;
+    if (event == nullptr) return;
     uint64_t from = number_in_run(k, id, event);
     for (uint64_t i = from; i < end(k, id); i++)
         if (i < from + KEPT_AT_EACH_END || i + KEPT_AT_EACH_END >= end(k, id))
@@ -211,12 +211,12 @@ void history_cite_from(struct checks *k, node_id id, const struct history_event 
 
 void history_cite_crash(struct checks *k, node_id id, uint64_t since_step) {
     const struct history_event *crash = history_last_crash(k, id);
-    if (crash != NULL && crash->step >= since_step) history_cite(k, id, crash);
+    if (crash != nullptr && crash->step >= since_step) history_cite(k, id, crash);
 }
 
 void history_cite_restart(struct checks *k, node_id id, uint64_t since_step) {
     const struct history_event *crash = history_last_crash(k, id);
-    if (crash == NULL || crash->step < since_step) return;
+    if (crash == nullptr || crash->step < since_step) return;
     history_cite(k, id, crash);
     for (uint64_t i = number_in_run(k, id, crash); i < end(k, id); i++)
         if (event_at(k, id, i)->type == HISTORY_START) history_cite(k, id, event_at(k, id, i));
@@ -226,7 +226,7 @@ void history_cite_restart(struct checks *k, node_id id, uint64_t since_step) {
 
 void history_cite_candidacy(struct checks *k, node_id id, uint64_t term, struct log_key log) {
     const struct history_event *start = history_role(k, id, term, NODE_CANDIDATE);
-    check_cite(&k->found, start != NULL ? start->step : 0, id,
+    check_cite(&k->found, start != nullptr ? start->step : 0, id,
                "n%u started an election in term %" PRIu64 ", with last entry %" PRIu64
                " of term %" PRIu64,
                id, term, cluster_own_index(k->cluster, log.index), log.term);
@@ -241,10 +241,10 @@ void history_cite_victory(struct checks *k, node_id leader, uint64_t term) {
 }
 
 bool history_cite_reelection(struct checks *k, node_id leader, uint64_t term) {
-    if (k->found.latest == NULL || !k->has_history || !leaders_has(k, term, leader)) return false;
+    if (k->found.latest == nullptr || !k->has_history || !leaders_has(k, term, leader)) return false;
     for (uint64_t age = 1; age < term && age < CHECK_TERMS_MAX; age++) {
         if (!leaders_has(k, term - age, leader)) continue;
-        if (history_crash_since(k, leader, leader_of(k, term - age)->step) != NULL) return false;
+        if (history_crash_since(k, leader, leader_of(k, term - age)->step) != nullptr) return false;
         check_cite(&k->found, leader_of(k, term)->step, leader,
                    "n%u became leader in term %" PRIu64 ", after it had already led term %" PRIu64,
                    leader, term, term - age);
@@ -276,7 +276,7 @@ static const char *event_text(enum node_event_type event) {
     case NODE_RECEIVE:
     case NODE_CONTINUE: break;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* `what` is the input, as in "a timer". */
@@ -307,13 +307,13 @@ void history_cite_cause(struct checks *k, const struct observation *o) {
     if (history_input(k, o)->event == NODE_TIMEOUT && node_facts(k->cluster->impl)->has_kernel)
         return;
     const char *what = event_text(history_input(k, o)->event);
-    if (what != NULL) cite_input(k, o, what);
+    if (what != nullptr) cite_input(k, o, what);
     else history_cite_packet(k, o);
 }
 
 void history_cite_contact(struct checks *k, node_id id, node_id peer) {
     const struct history_packet *p = history_packet(k, id, peer);
-    if (p != NULL)
+    if (p != nullptr)
         check_cite(&k->found, p->step, id,
                    "n%u received its last packet from n%u, %s before the violation", id, peer,
                    seconds_text(k->cluster->clock_us - p->at_us).text);

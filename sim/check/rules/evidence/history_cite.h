@@ -11,7 +11,7 @@
 #include "check/describe/node_text.h"
 #include "check/rules/shadow.h"
 
-/* ---- lookups; NULL: no such event is known ---- */
+/* ---- lookups; nullptr: no such event is known ---- */
 
 /* The first event that shows the voter casting that vote, in its view or in a packet. */
 const struct history_event *history_vote(const struct checks *k, node_id voter, uint64_t term,
@@ -20,7 +20,7 @@ const struct history_event *history_vote(const struct checks *k, node_id voter, 
 const struct history_event *history_last_vote(const struct checks *k, node_id voter,
                                               node_id candidate, uint64_t term);
 /* If the event shows a new term with the node's previous vote, although that candidate has not stood in the
- * new term, returns the term of that vote. Otherwise, or for NULL, returns 0. */
+ * new term, returns the term of that vote. Otherwise, or for nullptr, returns 0. */
 uint64_t history_carried_term(const struct checks *k, node_id id,
                               const struct history_event *event);
 /* The first view of the node with that role in that term. */
@@ -38,23 +38,23 @@ const struct history_event *history_last_crash(const struct checks *k, node_id i
 const struct history_packet *history_packet(const struct checks *k, node_id id, node_id peer);
 
 /* The event that the observed node is handling. If that is the end of a sync, it is its last other event.
- * Never NULL; an unknown event has the step 0. */
+ * Never nullptr; an unknown event has the step 0. */
 const struct cause *history_input(const struct checks *k, const struct observation *o);
-/* Marks the result of check_cite(), which may be NULL, as a fault or a start. */
+/* Marks the result of check_cite(), which may be nullptr, as a fault or a start. */
 static inline void history_mark_fault(struct evidence *e) {
-    if (e != NULL) e->is_fault = true;
+    if (e != nullptr) e->is_fault = true;
 }
 static inline void history_mark_crash(struct evidence *e, bool is_of_store) {
     history_mark_fault(e);
-    if (e != NULL) e->crash = is_of_store ? CITES_STORE_CRASH : CITES_CRASH;
+    if (e != nullptr) e->crash = is_of_store ? CITES_STORE_CRASH : CITES_CRASH;
 }
-/* If the node has no configuration, the rule that keeps it out of elections; else NULL. */
+/* If the node has no configuration, the rule that keeps it out of elections; else nullptr. */
 const char *history_missing_members(const struct checks *k, node_id id);
 /* The variant of a second vote, which the voter has cast after that one. */
 enum variant_id history_revote_variant(const struct checks *k, node_id voter, uint64_t term,
                                        node_id candidate);
 
-/* ---- evidence; a NULL event adds none ---- */
+/* ---- evidence; a nullptr event adds none ---- */
 
 void history_cite(struct checks *k, node_id id, const struct history_event *event);
 /* Cites that event of the node, and its later ones. Of a long series it omits the middle. */

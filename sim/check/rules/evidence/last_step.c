@@ -29,7 +29,7 @@ void last_step_describe(const struct checks *k, const struct step_record *record
                         struct violation *v) {
     const node_id id = record->node;
     const struct cause *input = &record->cause;
-    if (!k->has_history || record->effects == NULL || v->step != k->found.step) return;
+    if (!k->has_history || record->effects == nullptr || v->step != k->found.step) return;
     if (clue_is_in(v, CLUE_RUNNING) || is_start(k, id)) return;
     clue_add(v, CLUE_RUNNING);
     if (input->source == 0 || !node_set_has(violation_nodes(v), id)) return;

@@ -25,7 +25,7 @@ static inline struct origin origin_now(const struct checks *k, const struct obse
         origin.term = origin_number(o->after->term);
         origin.role = (uint8_t)o->after->role;
     }
-    if (o->step != NULL && o->step->effects != NULL && o->step->node == o->node) {
+    if (o->step != nullptr && o->step->effects != nullptr && o->step->node == o->node) {
         origin.source = o->step->cause.source;
         origin.delivery_step = origin_number(o->step->cause.step);
     }
@@ -35,7 +35,7 @@ static inline struct origin origin_now(const struct checks *k, const struct obse
 /* A commit that no view of its leader has shown yet. */
 static inline struct origin origin_of_leader(const struct checks *k, uint64_t term) {
     const struct leader_record *r = leader_of(k, term);
-    return (struct origin){.node = r != NULL ? r->leader : 0};
+    return (struct origin){.node = r != nullptr ? r->leader : 0};
 }
 
 /* Forgets the past of a node, whose log is the one in its shadow. */
@@ -56,7 +56,7 @@ void provenance_restore(struct checks *k, const struct observation *o);
 /* FACT_LEAVE */
 void provenance_promise(struct checks *k, const struct observation *o);
 
-/* The last change that took the entry out of the node's log; NULL: none is known. */
+/* The last change that took the entry out of the node's log; nullptr: none is known. */
 const struct log_loss *provenance_loss(const struct checks *k, node_id id, uint64_t index,
                                        tree_id record);
 /* The lowest index at which the paths to two different records of one index differ. */

@@ -16,7 +16,7 @@ static void follow_base(struct checks *k, struct observation *o) {
     if (snapshot->index > k->chain.last) compacted_commit_follow(k, o);
     if (snapshot->index != 0 && snapshot->index < k->tree.base)
         findings_lose_track(&k->found, "a snapshot that is older than the entry tree");
-    if (k->found.undecided != NULL) return;
+    if (k->found.undecided != nullptr) return;
     tree_id record = snapshot->index == 0 ? TREE_ROOT
                      : snapshot->index <= k->chain.last
                          ? chain_at(&k->chain, snapshot->index)->record
@@ -37,7 +37,7 @@ void hosted_log_step(struct checks *k, struct observation *o) {
     const struct node_view *after = o->after;
     struct log_shadow *log = &k->nodes[o->node].memory;
     if (after->snapshot.index != log->base) follow_base(k, o);
-    if (k->found.undecided != NULL) return;
+    if (k->found.undecided != nullptr) return;
     uint64_t same = log->last < after->last ? log->last : after->last;
     if (o->changed_from != 0 && o->changed_from <= same)
         same = o->changed_from > log->base ? o->changed_from - 1 : log->base;

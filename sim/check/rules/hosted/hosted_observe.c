@@ -78,7 +78,7 @@ static inline __attribute__((always_inline)) void follow_status(struct checks *k
     if (!sees(k, SEES_LOG)) return;
     inferred_commit_follow(k, o);
     if (!o->is_quiet) hosted_log_step(k, o);
-    if (k->found.undecided == NULL && shadow_acts_on_apply(n)) follow_applied(k, o);
+    if (k->found.undecided == nullptr && shadow_acts_on_apply(n)) follow_applied(k, o);
 }
 
 static inline __attribute__((always_inline)) void follow_step(struct checks *k,

@@ -105,7 +105,7 @@ static inline bool unseen_may_be_vote_request(const struct checks *k, const stru
     if (sees(k, SEES_PLAIN_REPLIES)) return false;
     const struct leader_record *r = leader_of(k, cause->led_term);
     return cause->has_promise ||
-           (r != NULL && r->has_unmarked_requests && cause->sent_step <= r->step);
+           (r != nullptr && r->has_unmarked_requests && cause->sent_step <= r->step);
 }
 
 /* True if what looks like a reply may be a request. Packets are opaque, and a node that learns a term

@@ -321,7 +321,7 @@ static void load_chain(struct checks *k, struct bytes_reader *r) {
 uint64_t checks_next_leader(const struct checks *k, uint64_t term) {
     uint64_t held = k->term_max >= CHECK_TERMS_MAX ? k->term_max - CHECK_TERMS_MAX + 1 : 0;
     for (uint64_t t = term > held ? term : held; t <= k->term_max; t++)
-        if (leader_of(k, t) != NULL) return t;
+        if (leader_of(k, t) != nullptr) return t;
     return UINT64_MAX;
 }
 
@@ -331,8 +331,8 @@ static void save_leaders(const struct checks *k, uint64_t oldest, struct bytes_w
     bytes_put(w, k->term_max + 1 - from);
     for (uint64_t term = from; term <= k->term_max; term++) {
         const struct leader_record *l = leader_of(k, term);
-        bytes_put(w, l != NULL ? l->leader : 0);
-        if (l == NULL) continue;
+        bytes_put(w, l != nullptr ? l->leader : 0);
+        if (l == nullptr) continue;
         bytes_put(w, l->last);
         put_record(k, l->last, l->record, w);
     }
@@ -355,7 +355,7 @@ static void load_leaders(struct checks *k, struct bytes_reader *r) {
 /* No acknowledgement of a stepped node is open, so a floor is only a position. */
 static uint64_t floor_after(const struct checks *k, uint64_t replies) {
     const struct client_reply *floor = client_checker_floor(&k->outcomes, replies);
-    return floor != NULL ? floor->position : 0;
+    return floor != nullptr ? floor->position : 0;
 }
 
 static void save_clients(const struct checks *k, struct bytes_writer *w) {
@@ -363,8 +363,8 @@ static void save_clients(const struct checks *k, struct bytes_writer *w) {
     for (uint32_t i = 0; i <= CONFIG_CLIENTS_MAX; i++) {
         const struct client_shadow *s = &k->clients[i];
         const struct client_operation *read =
-            s->read != 0 ? operations_find(&k->outcomes.operations, OPERATION_READ, s->read) : NULL;
-        const bool is_pending = read != NULL && !read->is_answered;
+            s->read != 0 ? operations_find(&k->outcomes.operations, OPERATION_READ, s->read) : nullptr;
+        const bool is_pending = read != nullptr && !read->is_answered;
         bytes_put(w, s->number);
         if (s->number != 0) bytes_put_word(w, s->executed);
         bytes_put(w, is_pending ? s->read : 0);
@@ -409,7 +409,7 @@ static void load_rest(struct checks *k, struct bytes_reader *r) {
 
 void checks_save_part(const struct checks *k, const struct cluster *c, node_id part,
                       struct bytes_writer *w) {
-    assert(checks_violation(k) == NULL && checks_undecided(k) == NULL);
+    assert(checks_violation(k) == nullptr && checks_undecided(k) == nullptr);
     if (part == 0) tree_save(&k->tree, w);
     else if (part <= k->node_count) save_node(k, c, part, w);
     else checks_save_rest(k, leaders_oldest_term(k), w);

@@ -60,7 +60,7 @@ void stepped_log_step(struct checks *k, const struct observation *o) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
     if (observed_same_leader(o)) check_log_append_only(k, o);
     if (e->save_snapshot) rebase_log(k, o);
-    if (k->found.undecided != NULL) return;
+    if (k->found.undecided != nullptr) return;
     if (e->save_from != 0) check_log_append(k, o);
     provenance_follow_log(k, o);
     if (after->last == log->last && after->snapshot.index == log->base) return;

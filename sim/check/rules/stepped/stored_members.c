@@ -5,7 +5,7 @@
 
 /* True if the node has asked for a further step, in which it may hear of a write that is durable. */
 static bool has_more_work(const struct observation *o) {
-    bool is_step = o->fact != NULL && o->fact->type == FACT_STEP;
+    bool is_step = o->fact != nullptr && o->fact->type == FACT_STEP;
     return o->cluster->processes[o->node].has_more || (is_step && o->step->effects->has_more);
 }
 

@@ -18,13 +18,13 @@ static uint32_t answer(struct choices *c, enum choice_label label, uint16_t subj
 
 static void watch(struct world *w, const struct step_record *record) {
     checks_observe(w->checks, w->cluster, record);
-    w->is_over = checks_violation(w->checks) != NULL || checks_undecided(w->checks) != NULL;
+    w->is_over = checks_violation(w->checks) != nullptr || checks_undecided(w->checks) != nullptr;
 }
 
 void world_open(struct world *w) {
     *w = (struct world){.cluster = cluster_new(&scripted_impl), .checks = checks_new()};
-    assert(w->cluster != NULL);
-    assert(w->checks != NULL);
+    assert(w->cluster != nullptr);
+    assert(w->checks != nullptr);
 }
 
 void world_close(struct world *w) {
@@ -179,8 +179,8 @@ static void hears_packet(struct world *w, node_id id, node_id peer, const struct
     struct cluster *c = w->cluster;
     const uint64_t nothing = 0;
     uint32_t slot = network_put(&c->network, peer, id, &nothing, sizeof nothing);
-    network_packet(&c->network, slot)->has_promise = promise != NULL;
-    if (promise != NULL) network_packet(&c->network, slot)->promise = *promise;
+    network_packet(&c->network, slot)->has_promise = promise != nullptr;
+    if (promise != nullptr) network_packet(&c->network, slot)->promise = *promise;
     network_packet(&c->network, slot)->led_term = led_term;
     network_packet(&c->network, slot)->answered_term = answered_term;
     bool has_room =
@@ -189,18 +189,18 @@ static void hears_packet(struct world *w, node_id id, node_id peer, const struct
     happens(w, EVENT_PACKET, id);
 }
 
-void hears(struct world *w, node_id id, node_id peer) { hears_packet(w, id, peer, NULL, 0, 0); }
+void hears(struct world *w, node_id id, node_id peer) { hears_packet(w, id, peer, nullptr, 0, 0); }
 
 void hears_promise(struct world *w, node_id id, node_id peer, struct promise promise) {
     hears_packet(w, id, peer, &promise, 0, 0);
 }
 
 void hears_leader(struct world *w, node_id id, node_id peer, uint64_t term) {
-    hears_packet(w, id, peer, NULL, term, 0);
+    hears_packet(w, id, peer, nullptr, term, 0);
 }
 
 void hears_answer(struct world *w, node_id id, node_id peer, uint64_t term) {
-    hears_packet(w, id, peer, NULL, 0, term);
+    hears_packet(w, id, peer, nullptr, 0, term);
 }
 
 void syncs_but(struct world *w, node_id id, uint32_t left) {

@@ -24,7 +24,7 @@ static void add_actual(struct text *t, const struct violation *v) {
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
         char name[8];
         snprintf(name, sizeof name, "n%u", e->node);
-        cr_expect(e->step == 0 || strstr(e->text, name) != NULL, "%s", e->text);
+        cr_expect(e->step == 0 || strstr(e->text, name) != nullptr, "%s", e->text);
         evidence_add_line(t, e);
         text_add(t, "\n");
     }

@@ -83,7 +83,7 @@ static void declare(struct words *w) {
             run.declared.commit_quorum[voters] = (uint8_t)words_number(w, "");
         } else if (!declare_flag(w)) words_reject(w);
     }
-    if (!names_leader) run.declared.leader = NULL;
+    if (!names_leader) run.declared.leader = nullptr;
     run.declared.first_index = 100;
 }
 
@@ -120,7 +120,7 @@ static bool describe_run(struct words *w) {
 /* ---- actions ---- */
 
 static bool is_over(void) {
-    return checks_violation(checks) != NULL || checks_undecided(checks) != NULL;
+    return checks_violation(checks) != nullptr || checks_undecided(checks) != nullptr;
 }
 
 static bool try_action(struct action action) {
@@ -136,7 +136,7 @@ static void perform(struct action action) {
 }
 
 static void finish_event(node_id id, bool awaits_sync) {
-    puppet_direct(NULL);
+    puppet_direct(nullptr);
     while (cluster->processes[id].is_alive && !is_over()) {
         if (cluster->processes[id].has_more)
             perform((struct action){.type = ACTION_CONTINUE, .node = id});
@@ -149,19 +149,19 @@ static void finish_event(node_id id, bool awaits_sync) {
 static void begin(void) {
     const struct cluster_config *config = &run.settings.config;
     const char *problem = node_hosted_make(&run.declared, &run.impl);
-    if (problem == NULL) problem = config_problem(config);
+    if (problem == nullptr) problem = config_problem(config);
     cr_assert_null(problem, "%s", problem);
     node_facts_fill(&run.impl, run.facts);
     run.impl.name = "puppet";
     cluster = cluster_new(&run.impl);
     /* New checks are slow to map, but those with a state machine keep it for good. */
-    if (plain_checks == NULL) plain_checks = checks_new();
-    checks = run.machine != NULL ? checks_new() : plain_checks;
-    if (run.machine != NULL)
+    if (plain_checks == nullptr) plain_checks = checks_new();
+    checks = run.machine != nullptr ? checks_new() : plain_checks;
+    if (run.machine != nullptr)
         cr_assert(
-            checks_add_machine(checks, run.machine, run.has_model ? run.machine : NULL, true));
+            checks_add_machine(checks, run.machine, run.has_model ? run.machine : nullptr, true));
     checks_reset(checks, run.enabled, config);
-    if (run.awaited != NULL) checks_await(checks, (enum check_id)(run.awaited - check_table));
+    if (run.awaited != nullptr) checks_await(checks, (enum check_id)(run.awaited - check_table));
     if (run.passes_warning) checks_pass_warning(checks, &run.passed);
     puppet_direct(run.creation);
     checks_observe(checks, cluster, cluster_reset_manual(cluster, config));
@@ -227,7 +227,7 @@ static struct action prepare_event(struct words *w, node_id id) {
 static void handle(node_id id, struct action action, const char *acts) {
     puppet_direct(acts);
     perform(action);
-    if (!puppet_has_acted() && !is_over() && run.refusal == NULL)
+    if (!puppet_has_acted() && !is_over() && run.refusal == nullptr)
         run.refusal = "the node has not got the event";
     finish_event(id, puppet_awaits_sync());
 }
@@ -255,7 +255,7 @@ static void elect(struct words *w) {
     const node_id id = words_node(w);
     const uint64_t term = words_take(w, "in") ? words_number(w, "") : 1;
     const node_set voters = words_take(w, "by") ? words_nodes(w) : cluster_voters(cluster);
-    if (run.facts.decoder != NULL) {
+    if (run.facts.decoder != nullptr) {
         play_text("n%u: store", id);
         FOR_EACH_NODE (voter, voters & ~node_bit(id)) {
             play_text("n%u > n%u vote %lu %s", id, voter, term, w->at);
@@ -418,8 +418,8 @@ static void play(const char *statement) {
     struct words w = {statement};
     node_set nodes;
     uint64_t count;
-    if (words_are_over(&w) || (cluster == NULL && describe_run(&w))) return;
-    if (cluster == NULL) begin();
+    if (words_are_over(&w) || (cluster == nullptr && describe_run(&w))) return;
+    if (cluster == nullptr) begin();
     if (words_take_nodes(&w, &nodes)) play_events(&w, nodes);
     else if (words_take_number(&w, "x", &count)) repeat(&w, count);
     else if (words_take(&w, "elect")) elect(&w);
@@ -441,13 +441,13 @@ static void play(const char *statement) {
 static void add_verdict(struct text *t) {
     const struct violation *v = checks_violation(checks), *warning = &run.passed.violation;
     if (warning->is_found) text_add(t, "after %s: ", message_signature(warning->message).text);
-    if (v != NULL) {
+    if (v != nullptr) {
         violation_add_signature(t, v);
         text_add(t, ": %s", v->text);
         for (uint32_t i = 0; i < v->evidence_count; i++) text_add(t, "; %s", v->evidence[i].text);
-    } else if (checks_undecided(checks) != NULL)
+    } else if (checks_undecided(checks) != nullptr)
         text_add(t, "undecided: %s", checks_undecided(checks));
-    else if (checks_lost_track(checks) != NULL)
+    else if (checks_lost_track(checks) != nullptr)
         text_add(t, "lost track: %s", checks_lost_track(checks));
     else text_add(t, "legal");
 }
@@ -461,18 +461,18 @@ const char *history_play(const char *history) {
     for (const char *at = history; *at != 0 && t.length == 0; at += *at == ';') {
         const int size = (int)strcspn(at, ";");
         struct words next = {at};
-        const bool is_late = cluster != NULL && is_over() && strspn(at, " ;") < (size_t)size &&
+        const bool is_late = cluster != nullptr && is_over() && strspn(at, " ;") < (size_t)size &&
                              !words_take(&next, "final reads:") && !words_take(&next, "time out");
         if (is_late) text_add(&t, "the run has ended before '%.*s', with ", size, at);
         else play_text("%.*s", size, at);
-        if (run.refusal != NULL) text_add(&t, "in '%.*s', %s, with ", size, at, run.refusal);
+        if (run.refusal != nullptr) text_add(&t, "in '%.*s', %s, with ", size, at, run.refusal);
         at += size;
     }
-    if (cluster == NULL) begin();
+    if (cluster == nullptr) begin();
     add_verdict(&t);
     checks_stop_machines(checks);
     if (checks != plain_checks) checks_free(checks);
     cluster_free(cluster);
-    cluster = NULL;
+    cluster = nullptr;
     return verdict;
 }

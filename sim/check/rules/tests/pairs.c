@@ -45,10 +45,10 @@ static bool vary(const struct pairs *row, uint32_t number, struct variation *out
 
 static bool is_expected(const char *found, const char *expected) {
     const char *wanted = strstr(expected, " + "), *unwanted = strstr(expected, " - ");
-    const char *detail = wanted != NULL ? wanted : unwanted;
-    const size_t size = detail != NULL ? (size_t)(detail - expected) : strlen(expected);
-    if (strncmp(found, expected, size) != 0 || strchr("/@:, ", found[size]) == NULL) return false;
-    return detail == NULL || (strstr(found, detail + strlen(" + ")) != NULL) == (wanted != NULL);
+    const char *detail = wanted != nullptr ? wanted : unwanted;
+    const size_t size = detail != nullptr ? (size_t)(detail - expected) : strlen(expected);
+    if (strncmp(found, expected, size) != 0 || strchr("/@:, ", found[size]) == nullptr) return false;
+    return detail == nullptr || (strstr(found, detail + strlen(" + ")) != nullptr) == (wanted != nullptr);
 }
 
 void pairs_check(const struct pairs *rows, size_t count) {

@@ -157,7 +157,7 @@ static bool send_packet(struct puppet *p, struct words *w) {
     if (promise.type == HOST_PROMISE_APPEND) promise.index = words_entry(w, &promise.index_term);
     else promise.candidate = words_take(w, "for") ? words_node(w) : target;
     if (words_take(w, "in")) promise.term = words_number(w, "");
-    p->host->send(p->host, target, "", 0, NULL, is_plain ? NULL : &promise);
+    p->host->send(p->host, target, "", 0, nullptr, is_plain ? nullptr : &promise);
     return true;
 }
 
@@ -201,7 +201,7 @@ static bool use_process(struct host *h, struct words *w) {
 static void act(void *node) {
     struct puppet *p = node;
     p->memory.status.is_deferred = false;
-    if (shared.acts == NULL) return;
+    if (shared.acts == nullptr) return;
     shared.has_acted = true;
     for (struct words w = {shared.acts}; !words_are_over(&w);)
         if (!words_take(&w, ",") && !change_standing(p, &w) && !change_log(&p->memory, &w) &&

@@ -31,7 +31,7 @@ static struct words way_of(const char *function) {
 }
 
 static void store(struct counter *c) {
-    if (c->host == NULL) return;
+    if (c->host == nullptr) return;
     c->host->pwrite(c->host, c->file, &c->count, sizeof c->count, 0);
     c->host->sync(c->host, c->file);
 }
@@ -51,7 +51,7 @@ static const char *open_files(void *machine, struct machine_host *host) {
     if (!words_take(&way, "empty")) host->pread(host, c->file, &c->count, sizeof c->count, 0);
     c->count.value += words_take(&way, "state");
     c->count.index += words_take(&way, "index");
-    return words_take(&way, "result") ? "the history says so" : NULL;
+    return words_take(&way, "result") ? "the history says so" : nullptr;
 }
 
 static uint64_t applied(void *machine) { return ((struct counter *)machine)->count.index; }
@@ -112,7 +112,7 @@ const struct machine_impl *puppet_machine(bool has_files) {
                                  .load = load,
                                  .draw = draw,
                                  .invariant = invariant,
-                                 .open = has_files ? open_files : NULL,
-                                 .applied = has_files ? applied : NULL};
+                                 .open = has_files ? open_files : nullptr,
+                                 .applied = has_files ? applied : nullptr};
     return &impl;
 }

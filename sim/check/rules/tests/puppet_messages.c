@@ -52,7 +52,7 @@ void puppet_tell(struct host *host, node_id target, struct words *w) {
     if (words_take(w, "commit")) m->commit = words_number(w, "");
     if (m->kind == WIRE_SNAPSHOT) m->commit = m->index;
     m->is_resent = words_take(w, "resent");
-    host->send(host, target, &packet, sizeof packet, NULL, NULL);
+    host->send(host, target, &packet, sizeof packet, nullptr, nullptr);
 }
 
 static void begin_run(void *state) { (void)state; }

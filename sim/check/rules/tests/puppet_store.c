@@ -24,7 +24,7 @@ void puppet_note_request(const struct host_kv_request *request) {
     cr_assert_lt(store.count, REQUESTS_MAX);
     store.requests[++store.count] = request->id;
     if (request->value[0] == 'v')
-        snprintf(store.values[strtoul(request->value + 1, NULL, 10) % VALUES_MAX], VALUE_SIZE, "%s",
+        snprintf(store.values[strtoul(request->value + 1, nullptr, 10) % VALUES_MAX], VALUE_SIZE, "%s",
                  request->value);
 }
 
@@ -47,9 +47,9 @@ bool puppet_answer(struct host *host, struct words *w) {
     if (words_take(w, "refused")) r.outcome = HOST_REFUSED;
     if (words_take(w, "unknown")) r.outcome = HOST_UNKNOWN;
     if (words_take(w, "hash")) r.value = words_any(w);
-    r.value_size = r.value != NULL ? strlen(r.value) : 0;
+    r.value_size = r.value != nullptr ? strlen(r.value) : 0;
 
-    const struct host_kv_event event = {has_key ? key : NULL, r.value, r.value_size, r.revision};
+    const struct host_kv_event event = {has_key ? key : nullptr, r.value, r.value_size, r.revision};
     if (is_report) host->kv_event(host, store.requests[request], &event);
     else host->kv_reply(host, store.requests[request], &r);
     return true;

@@ -47,19 +47,19 @@ static void call(struct object *o, const struct op *op) {
     case OP_SYNC_ASYNC: h->sync_async(h, o->file, op->a); return;
     case OP_SEND:
         for (size_t i = 0; i < op->b; i++) packet[i] = (unsigned char)(i % 251);
-        h->send(h, (uint32_t)op->a, packet, op->b, "data", NULL);
+        h->send(h, (uint32_t)op->a, packet, op->b, "data", nullptr);
         return;
     case OP_ACK:
-        h->send(h, (uint32_t)op->a, "", 0, NULL,
+        h->send(h, (uint32_t)op->a, "", 0, nullptr,
                 &(struct host_promise){HOST_PROMISE_APPEND, 0, o->state.status.term, op->b, op->c});
         return;
     case OP_GRANT:
         h->send(
-            h, (uint32_t)op->a, "", 0, NULL,
+            h, (uint32_t)op->a, "", 0, nullptr,
             &(struct host_promise){HOST_PROMISE_VOTE, (uint32_t)op->a, o->state.status.term, 0, 0});
         return;
     case OP_PRE_VOTE:
-        h->send(h, (uint32_t)op->a, "", 0, NULL,
+        h->send(h, (uint32_t)op->a, "", 0, nullptr,
                 &(struct host_promise){HOST_PROMISE_PRE_VOTE, (uint32_t)op->a, op->b, 0, 0});
         return;
     case OP_APPLY:
@@ -83,7 +83,7 @@ static void play(void *object) {
     struct object *o = object;
     received.now_us = o->host->now_us;
     received.schedule = o->host->schedule;
-    for (; script != NULL && script->type != OP_END; script++) call(o, script);
+    for (; script != nullptr && script->type != OP_END; script++) call(o, script);
 }
 
 static void *start(struct host *h, const struct host_config *config) {
@@ -162,11 +162,11 @@ struct host_impl *declare(uint32_t level) {
     return &declared;
 }
 
-void begin(uint32_t nodes) { begin_ignoring(nodes, NULL); }
+void begin(uint32_t nodes) { begin_ignoring(nodes, nullptr); }
 
 void begin_ignoring(uint32_t nodes, const char *signature) {
     struct cluster_config config = setting_defaults().config;
-    if (signature != NULL) cr_assert_null(ignored_parse(&config.ignored, signature));
+    if (signature != nullptr) cr_assert_null(ignored_parse(&config.ignored, signature));
     config.nodes = nodes;
     cluster_free(cluster);
     checks_free(checks);
@@ -174,14 +174,14 @@ void begin_ignoring(uint32_t nodes, const char *signature) {
     impl.name = "scripted";
     cluster = cluster_new(&impl);
     checks = checks_new();
-    script = NULL;
+    script = nullptr;
     checks_reset(checks, CHECK_ALL, &config);
     checks_observe(checks, cluster, cluster_reset_manual(cluster, &config));
     for (uint64_t number = 1; number <= 3; number++)
         perform_with((struct action){.type = ACTION_PROPOSE,
                                      .node = 1,
                                      .u.request.command = command_of(0, number)},
-                     NULL);
+                     nullptr);
     received = (struct received){0};
 }
 
@@ -191,18 +191,18 @@ bool perform_with(struct action action, const struct op *ops) {
     script = ops;
     action.at_us = cluster->clock_us;
     bool is_possible = cluster_perform(cluster, &action) == ACTION_OK;
-    script = NULL;
+    script = nullptr;
     checks_observe(checks, cluster, &cluster->record);
     return is_possible;
 }
 
 void complete(node_id id) {
-    cr_assert(perform_with((struct action){.type = ACTION_SYNC, .node = id, .u.count = 1}, NULL));
+    cr_assert(perform_with((struct action){.type = ACTION_SYNC, .node = id, .u.count = 1}, nullptr));
 }
 
 void crash(node_id id, uint32_t kept) {
     cr_assert(perform_with((struct action){.type = ACTION_CRASH, .node = id, .u.crash.kept = kept},
-                           NULL));
+                           nullptr));
 }
 
 void restart(node_id id) {
@@ -212,7 +212,7 @@ void restart(node_id id) {
 
 bool deliver(node_id source, node_id target) {
     return perform_with(
-        (struct action){.type = ACTION_DELIVER, .source = source, .node = target, .nth = 1}, NULL);
+        (struct action){.type = ACTION_DELIVER, .source = source, .node = target, .nth = 1}, nullptr);
 }
 
 void store(node_id id) {
@@ -225,7 +225,7 @@ struct checks *scripted_checks(void) { return checks; }
 const char *outcome(void) {
     static char signature[200];
     struct text t = text_begin(signature, sizeof signature);
-    if (checks_violation(checks) != NULL) violation_add_signature(&t, checks_violation(checks));
+    if (checks_violation(checks) != nullptr) violation_add_signature(&t, checks_violation(checks));
     else cr_assert_null(checks_undecided(checks), "%s", checks_undecided(checks));
     cr_assert_not(has_lost_track(), "%s", checks_lost_track(checks));
     return signature;
@@ -234,10 +234,10 @@ const char *outcome(void) {
 const struct violation *found_violation(void) { return checks_violation(checks); }
 
 bool has_lost_track(void) {
-    return checks_violation(checks) == NULL && checks_undecided(checks) == NULL &&
-           checks_lost_track(checks) != NULL;
+    return checks_violation(checks) == nullptr && checks_undecided(checks) == nullptr &&
+           checks_lost_track(checks) != nullptr;
 }
 
 bool is_undecided(void) {
-    return checks_violation(checks) == NULL && checks_undecided(checks) != NULL;
+    return checks_violation(checks) == nullptr && checks_undecided(checks) != nullptr;
 }

@@ -79,7 +79,7 @@ extern struct cluster *cluster;
 struct host_impl *declare(uint32_t level);
 /* Starts the cluster. Client 0 has proposed the commands 1 to 3, which no node has acted on. */
 void begin(uint32_t nodes);
-/* The same, in a run that ignores the signature unless it is NULL. */
+/* The same, in a run that ignores the signature unless it is nullptr. */
 void begin_ignoring(uint32_t nodes, const char *signature);
 struct scripted *node(node_id id);
 

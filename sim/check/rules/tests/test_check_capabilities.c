@@ -202,7 +202,7 @@ static void corrupt_status(size_t offset) {
                                      .node = 2,
                                      .nth = (uint32_t)(1 + offset / FILES_SECTOR),
                                      .u.sector.bit = (uint32_t)(1 + offset % FILES_SECTOR * 8)},
-                     NULL));
+                     nullptr));
 }
 
 /* n1 commits entry 1 with the copy of n2. That node loses it, and restarts as a recovering node. */

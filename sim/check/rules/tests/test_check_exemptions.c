@@ -213,7 +213,7 @@ Test(commands, a_leader_may_acknowledge_a_commit_and_crash_before_its_view) {
         node(1)->status.commit = has_committed;
         struct action plan = {
             .type = ACTION_CRASH_BEFORE, .node = 1, .nth = 1, .u.crash.point = CRASH_SEND};
-        cr_assert(perform_with(plan, NULL));
+        cr_assert(perform_with(plan, nullptr));
         EVENT(1, REPLY(1, HOST_OK), SEND(2));
         cr_assert_not(cluster->processes[1].is_alive);
         EXPECT(has_committed ? "" : "acknowledged/acknowledged-unexecuted");

@@ -494,7 +494,7 @@ Test(growth, a_leader_appends_entries_only_for_requests_and_timers) {
         struct action read = {.type = ACTION_READ, .node = 1};
         for (uint64_t number = 1; variant == EARLIER_READS && number <= 600; number++) {
             read.u.request.command = command_of(0, number);
-            perform_with(read, NULL);
+            perform_with(read, nullptr);
         }
         elect(1);
         EVENT(1, TIMER(0, HEARTBEAT_US));
@@ -505,7 +505,7 @@ Test(growth, a_leader_appends_entries_only_for_requests_and_timers) {
             s->base = s->last = s->commit = index;
             if (variant == NO_CAUSE || variant == EARLIER_READS) EVENT(1, NOTHING);
             if (variant == TIMERS) tick(1);
-            if (variant == READS) perform_with(read, NULL);
+            if (variant == READS) perform_with(read, nullptr);
         }
         EXPECT(variant == NO_CAUSE ? "progress/endless-entries" : "");
     }

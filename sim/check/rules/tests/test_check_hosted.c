@@ -40,7 +40,7 @@ Test(calls, a_command_is_applied_again_only_after_a_restart) {
     EVENT(1, APPLY(1, 1));
     EXPECT("");
     EVENT(1, APPLY(1, 1));
-    cr_assert(strstr(outcome(), "state-machine-safety/") != NULL);
+    cr_assert(strstr(outcome(), "state-machine-safety/") != nullptr);
 }
 
 Test(calls, a_snapshot_holds_the_commands_up_to_its_index) {
@@ -56,7 +56,7 @@ Test(calls, a_snapshot_arrives_whole) {
     begin_at(0);
     EVENT(1, APPLY(1, 1), SNAPSHOT);
     EVENT(2, RESTORE_CUT(1));
-    cr_assert(strstr(outcome(), "/snapshot-incomplete") != NULL, "%s", outcome());
+    cr_assert(strstr(outcome(), "/snapshot-incomplete") != nullptr, "%s", outcome());
 }
 
 Test(calls, an_acknowledged_command_is_executed_by_the_end) {
@@ -103,10 +103,10 @@ Test(calls, only_forwarded_commands_are_reordered_or_duplicated) {
     EXPECT("");
     begin_at(0);
     EVENT(1, APPLY(1, 2), APPLY(2, 1));
-    cr_assert(strstr(outcome(), "client-order/") != NULL);
+    cr_assert(strstr(outcome(), "client-order/") != nullptr);
     begin_at(0);
     EVENT(1, APPLY(1, 1), APPLY(2, 1));
-    cr_assert(strstr(outcome(), "exactly-once/") != NULL);
+    cr_assert(strstr(outcome(), "exactly-once/") != nullptr);
 }
 
 static void read_at(node_id id, uint64_t number) {
@@ -124,7 +124,7 @@ Test(calls, a_read_sees_the_acknowledged_commands) {
     read_at(1, 2);
     EXPECT("");
     read_at(3, 3);
-    cr_assert(strstr(outcome(), "linearizable-reads/") != NULL);
+    cr_assert(strstr(outcome(), "linearizable-reads/") != nullptr);
 }
 
 Test(calls, a_panic_has_its_kind_in_the_signature) {
@@ -157,7 +157,7 @@ Test(calls, invalid_arguments_break_the_contract) {
     node(1)->status.vote = 4;
     EVENT(1, NOTHING);
     EXPECT("contract/host-invalid-node");
-    declare(0)->synced = NULL;
+    declare(0)->synced = nullptr;
     begin(3);
     EVENT(1, SYNC_ASYNC(1));
     EXPECT("contract/host-no-synced");

@@ -70,7 +70,7 @@ Test(progress, full_of_committed) {
         checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
         if (variant == COMPACTABLE) EXPECT_FINDING("progress/not-converged/clients");
         else cr_assert_null(checks_violation(world.checks), "%s", verdict_text(&world));
-        cr_assert_eq(checks_undecided(world.checks) != NULL, variant != COMPACTABLE);
+        cr_assert_eq(checks_undecided(world.checks) != nullptr, variant != COMPACTABLE);
     }
 }
 
@@ -102,7 +102,7 @@ static const struct violation *check_havoc(check_set enabled) {
  * next one; and each check fires alone. */
 Test(table, ties) {
     check_set found = 0, enabled = CHECK_ALL;
-    for (const struct violation *v; (v = check_havoc(enabled)) != NULL;) {
+    for (const struct violation *v; (v = check_havoc(enabled)) != nullptr;) {
         cr_assert_eq(found >> v->check, 0, "%s came late", v->text);
         cr_assert_eq(v->step, world.cluster->steps);
         found |= check_bit(v->check);
@@ -111,8 +111,8 @@ Test(table, ties) {
     cr_assert_geq(__builtin_popcountll(found), 6, "only %llx", (unsigned long long)found);
     for (uint32_t check = 0; check < CHECK_COUNT; check++) {
         const struct violation *v = check_havoc(check_bit(check));
-        cr_assert_eq(v != NULL, found >> check & 1, "%s alone", check_table[check].name);
-        if (v != NULL) cr_assert_eq(v->check, check);
+        cr_assert_eq(v != nullptr, found >> check & 1, "%s alone", check_table[check].name);
+        if (v != nullptr) cr_assert_eq(v->check, check);
     }
 }
 
@@ -255,7 +255,7 @@ Test(undecided, full_log) {
         world.cluster->live_quorum = nodes(1, 2);
         world.cluster->processes[3].view.snapshot.index = 1; /* Logs can be compacted. */
         checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
-        cr_assert_eq(checks_undecided(world.checks) != NULL, variant == FULL_OF_NOOPS, "%u",
+        cr_assert_eq(checks_undecided(world.checks) != nullptr, variant == FULL_OF_NOOPS, "%u",
                      variant);
         if (variant == FULL_OF_NOOPS) cr_assert_null(checks_violation(world.checks));
         else EXPECT_FINDING("progress/no-leader/election");

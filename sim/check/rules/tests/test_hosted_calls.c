@@ -85,7 +85,7 @@ Test(crash, comes_between_a_packet_and_a_later_write) {
     begin(3);
     struct action plan = {.type = ACTION_CRASH_BEFORE, .node = 1, .nth = 1};
     plan.u.crash.point = CRASH_SAVE;
-    perform_with(plan, NULL);
+    perform_with(plan, nullptr);
     node(1)->status.term = 1;
     EVENT(1, SEND(2), SAVE, SEND(3));
     cr_assert_not(cluster->processes[1].is_alive);
@@ -109,7 +109,7 @@ Test(packets, of_any_size_arrive_whole_even_as_copies) {
     for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
         EVENT(1, SEND_BYTES(2, sizes[i]));
         perform_with((struct action){.type = ACTION_DUPLICATE, .source = 1, .node = 2, .nth = 1},
-                     NULL);
+                     nullptr);
         for (int copy = 0; copy < 2; copy++) {
             received.size = SIZE_MAX;
             cr_assert(deliver(1, 2));
@@ -156,7 +156,7 @@ Test(declarations, that_cannot_work_are_refused) {
     cr_assert_null(node_hosted_make(h, &impl));
     h->capabilities = HOST_TRANSFERS;
     cr_assert_not_null(node_hosted_make(h, &impl));
-    declare(2)->entry = NULL;
+    declare(2)->entry = nullptr;
     cr_assert_not_null(node_hosted_make(h, &impl));
     declare(4);
     cr_assert_not_null(node_hosted_make(h, &impl));
@@ -173,7 +173,7 @@ Test(declarations, that_cannot_work_are_refused) {
 static void set_schedule(node_id id) {
     struct action shuffle = {.type = ACTION_SHUFFLE, .node = id, .u.count = 42};
     struct action stall = {.type = ACTION_STALL, .node = id, .nth = 3, .u.stall_us = 500};
-    cr_assert(perform_with(shuffle, NULL) && perform_with(stall, NULL));
+    cr_assert(perform_with(shuffle, nullptr) && perform_with(stall, nullptr));
 }
 
 static bool has_schedule(node_id id) {

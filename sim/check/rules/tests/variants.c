@@ -17,9 +17,9 @@ void close_world(void) { world_close(&world); }
 
 const char *verdict_text(const struct world *w) {
     const struct violation *violation = checks_violation(w->checks);
-    if (violation != NULL) return violation->text;
+    if (violation != nullptr) return violation->text;
     const char *undecided = checks_undecided(w->checks);
-    return undecided != NULL ? undecided : "nothing";
+    return undecided != nullptr ? undecided : "nothing";
 }
 
 /* ---- how a scenario is checked ---- */

@@ -11,7 +11,7 @@
 
 static const char *next_word(const struct words *w) { return w->at + strspn(w->at, " "); }
 
-static bool ends_word(char c) { return strchr(" ,:/", c) != NULL; }
+static bool ends_word(char c) { return strchr(" ,:/", c) != nullptr; }
 
 bool words_take(struct words *w, const char *text) {
     const char *word = next_word(w);
@@ -66,7 +66,7 @@ node_id words_node(struct words *w) { return (node_id)words_number(w, "n"); }
 uint64_t words_time_us(struct words *w) {
     uint64_t time_us;
     const char *end = setting_parse_time(next_word(w), UINT32_MAX, &time_us);
-    if (end == NULL) words_reject(w);
+    if (end == nullptr) words_reject(w);
     w->at = end;
     return time_us;
 }

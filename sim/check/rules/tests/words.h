@@ -28,6 +28,6 @@ uint64_t words_time_us(struct words *w);
 uint64_t words_entry(struct words *w, uint64_t *term);
 /* The result is valid until the next call. */
 const char *words_any(struct words *w);
-_Noreturn void words_reject(const struct words *w);
+[[noreturn]] void words_reject(const struct words *w);
 
 #endif

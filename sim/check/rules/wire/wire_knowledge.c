@@ -35,12 +35,12 @@ const struct arrival *wire_snapshot_arrival(const struct wire_checker *w, node_i
     const struct snapshot_arrival *all = w->snapshots.items;
     for (uint32_t i = 0; i < w->snapshots.count; i++)
         if (all[i].member == member_of(w, node) && all[i].index >= index) return &all[i].arrival;
-    return NULL;
+    return nullptr;
 }
 
 void wire_note_snapshot(struct wire_checker *w, wire_id id) {
     const struct wire_message *m = wire_at(w->log, id);
-    if (wire_snapshot_arrival(w, m->target, m->index) != NULL) return;
+    if (wire_snapshot_arrival(w, m->target, m->index) != nullptr) return;
     struct snapshot_arrival *s = sparse_array_at(&w->snapshots, w->snapshots.count, sizeof *s);
     s->member = member_of(w, m->target);
     s->index = m->index;
@@ -83,17 +83,17 @@ static void cite_knowledge(struct wire_checker *w, wire_id id, const struct arri
     char words[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(words, sizeof words);
     wire_add_text(&t, w->log, id);
-    if (arrival != NULL) {
+    if (arrival != nullptr) {
         check_cite(w->found, arrival->step, m->target, "n%u got from n%u: %s", m->target, m->source,
                    words);
         return;
     }
     struct evidence *e =
         check_cite(w->found, m->step, m->source, "n%u sent n%u: %s", m->source, m->target, words);
-    if (e != NULL) e->sent = id;
+    if (e != nullptr) e->sent = id;
 }
 
-void wire_cite(struct wire_checker *w, wire_id id) { cite_knowledge(w, id, NULL); }
+void wire_cite(struct wire_checker *w, wire_id id) { cite_knowledge(w, id, nullptr); }
 
 void wire_cite_arrival(struct wire_checker *w, const struct arrival *a) {
     cite_knowledge(w, a->message, a);

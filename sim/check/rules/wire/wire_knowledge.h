@@ -26,7 +26,7 @@ struct arrival *wire_arrival(struct wire_checker *w, struct arrival_name name);
 /* Fills a record of zeros for a message that arrives now. */
 void wire_note_arrival(const struct wire_checker *w, struct arrival *a, wire_id id);
 void wire_note_snapshot(struct wire_checker *w, wire_id id);
-/* Returns the first arrival of a snapshot that includes the index, or NULL. */
+/* Returns the first arrival of a snapshot that includes the index, or nullptr. */
 const struct arrival *wire_snapshot_arrival(const struct wire_checker *w, node_id node,
                                             uint64_t index);
 /* True if the node has synced since the arrival. Any sync will do, because raftsim cannot know where the node keeps its

@@ -15,13 +15,13 @@ uint32_t terms_below(const struct wire_terms *terms, uint64_t term) {
 
 struct term_record *terms_find(const struct wire_terms *terms, uint64_t term) {
     const uint32_t position = terms_below(terms, term);
-    if (position == terms->records.count) return NULL;
-    return terms_at(terms, position)->term == term ? terms_at(terms, position) : NULL;
+    if (position == terms->records.count) return nullptr;
+    return terms_at(terms, position)->term == term ? terms_at(terms, position) : nullptr;
 }
 
 struct term_record *terms_add(struct wire_terms *terms, uint64_t term) {
     struct term_record *t = terms_find(terms, term);
-    if (t != NULL) return t;
+    if (t != nullptr) return t;
     const uint32_t position = terms_below(terms, term), count = terms->records.count;
     sparse_array_at(&terms->records, count, sizeof *t);
     t = terms_at(terms, position);
@@ -39,11 +39,11 @@ void terms_note_entry(struct wire_terms *terms, struct log_key entry) {
 uint64_t terms_term_at(const struct wire_terms *terms, struct log_key last, uint64_t index) {
     if (index == 0 || index > last.index) return 0;
     const struct term_record *t = terms_find(terms, last.term);
-    while (t != NULL && index <= t->parent.entry.index) {
+    while (t != nullptr && index <= t->parent.entry.index) {
         assert(t->parent.entry.term < t->term);
         t = terms_find(terms, t->parent.entry.term);
     }
-    return t != NULL && index >= t->lowest ? t->term : 0;
+    return t != nullptr && index >= t->lowest ? t->term : 0;
 }
 
 /* The terms of a log never decrease, so its last one bounds even those that are unknown. */
@@ -58,7 +58,7 @@ struct log_key terms_common(const struct wire_terms *terms, struct log_key a, st
     while (a.term != b.term) {
         struct log_key *later = a.term > b.term ? &a : &b;
         const struct term_record *t = terms_find(terms, later->term);
-        *later = t != NULL ? t->parent.entry : (struct log_key){0};
+        *later = t != nullptr ? t->parent.entry : (struct log_key){0};
     }
     return a.index < b.index ? a : b;
 }

@@ -48,7 +48,7 @@ static inline struct term_record *terms_at(const struct wire_terms *terms, uint3
 /* Returns the number of the records whose term is lower. */
 uint32_t terms_below(const struct wire_terms *terms, uint64_t term);
 struct term_record *terms_find(const struct wire_terms *terms,
-                               uint64_t term); /* NULL: there is none. */
+                               uint64_t term); /* nullptr: there is none. */
 struct term_record *terms_add(struct wire_terms *terms, uint64_t term);
 /* Some log has this entry. A term of 0 is no term. */
 void terms_note_entry(struct wire_terms *terms, struct log_key entry);

@@ -5,7 +5,7 @@
 #include "hosted_state.h"
 
 /* Carries out the call at in->next. `asked` is the event that the node has got in this very step, or
- * NULL. */
+ * nullptr. */
 void hosted_calls_carry_out(struct cluster *c, node_id id, struct instance *in,
                             const struct node_event *asked);
 /* True if the call may block the node for `install-time` or by `byte-time`, and so ends its step. */

@@ -58,8 +58,8 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
         !node_facts(c->impl)->is_supervised &&
         ((impl->capabilities | c->impl->host->capabilities) & HOST_FILE_ERRORS) != 0;
     in->calls.hides_status = cluster_reported_level(c) == LEVEL_CALLS;
-    in->shown_in_status = c->place != NULL ? &c->place->is_in_status : NULL;
-    in->calls.has_full_labels = node_facts(c->impl)->decoder != NULL;
+    in->shown_in_status = c->place != nullptr ? &c->place->is_in_status : nullptr;
+    in->calls.has_full_labels = node_facts(c->impl)->decoder != nullptr;
     in->calls.splits_writes = config->split_writes != 0;
     in->calls.late_exits = c->processes[options->self].late_exits;
     in->calls.linux_settings =

@@ -10,10 +10,10 @@
 
 static void note_failure(struct probe *out, const char *kind, const char *reason) {
     const char *end = strchr(reason, '\n');
-    snprintf(out->backtrace, sizeof out->backtrace, "%s", end != NULL ? end + 1 : "");
+    snprintf(out->backtrace, sizeof out->backtrace, "%s", end != nullptr ? end + 1 : "");
     out->view = (struct node_view){0};
     out->has_failed = true;
-    out->state_file = NULL;
+    out->state_file = nullptr;
     snprintf(out->kind, sizeof out->kind, "%s", kind);
     snprintf(out->reason, sizeof out->reason, "%.*s", (int)strcspn(reason, "\n"), reason);
 }

@@ -45,7 +45,7 @@ static uint64_t reach_place(struct host *host, const char *text) {
     struct cluster *c = in->owner;
     struct hosted *h = hosted_state(c);
     const node_id id = (node_id)in->config.id;
-    if (!host->has_rare_stalls || text == NULL || !stall_place_is_quotable(text)) return 0;
+    if (!host->has_rare_stalls || text == nullptr || !stall_place_is_quotable(text)) return 0;
     const uint32_t place = stall_place_hash(text), visits = count_visit(h, place);
     if (!in->may_stall || host->schedule.stall_point != 0 || c->config.schedules == SCHEDULES_OFF)
         return 0;

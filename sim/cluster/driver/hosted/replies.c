@@ -20,7 +20,7 @@ void replies_clear(struct cluster *c) {
 static struct open_request *find_open(struct open_requests *list, uint64_t request) {
     for (struct open_request *r = list->items; r < list->items + list->count; r++)
         if (r->id == request) return r;
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the capability that promises a reply, or 0 if there is none for the event. */
@@ -50,7 +50,7 @@ static void open_request(struct cluster *c, node_id id, const struct node_event 
     if (!is_declared && !is_of_burst) return;
     if (list->start_count != c->processes[id].start_count) list->count = 0;
     list->start_count = c->processes[id].start_count;
-    if (list->count == OPEN_REQUESTS_MAX || find_open(list, request) != NULL) return;
+    if (list->count == OPEN_REQUESTS_MAX || find_open(list, request) != nullptr) return;
     list->items[list->count++] = (struct open_request){.id = request,
                                                        .type = event->type,
                                                        .is_declared = is_declared,
@@ -64,14 +64,14 @@ static void open_request(struct cluster *c, node_id id, const struct node_event 
 void replies_note_apply(struct cluster *c, node_id id, uint64_t command) {
     if (!c->is_liveness_phase) return;
     struct open_request *r = find_open(&c->open_requests[id], request_id(REQUEST_COMMAND, command));
-    if (r != NULL && c->clock_us - r->at_us < c->config.election_us_min) r->is_applied = true;
+    if (r != nullptr && c->clock_us - r->at_us < c->config.election_us_min) r->is_applied = true;
 }
 
 static void close_request(struct cluster *c, node_id id, uint64_t request) {
     FOR_EACH_NODE (asked, forwards(c) ? cluster_ids(c) : node_bit(id)) {
         struct open_requests *list = &c->open_requests[asked];
         struct open_request *r = find_open(list, request);
-        if (r == NULL) continue;
+        if (r == nullptr) continue;
         list->count--;
         memmove(r, r + 1, (size_t)(list->items + list->count - r) * sizeof *r);
     }

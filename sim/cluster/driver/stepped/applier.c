@@ -64,9 +64,9 @@ void applier_compact_if_due(struct cluster *c, node_id id) {
     if (!machine_is_snapshot_due(c, id, cluster_view(c, id)->snapshot.index)) return;
     if (!cluster_may_compact(c, id) || machine_schedule_snapshot(c, id) == 0) return;
     applier_begin_snapshot(c, id);
-    if (c->observer != NULL)
+    if (c->observer != nullptr)
         cluster_add_side_action(c, (struct action){.type = ACTION_SNAPSHOT_BEGIN, .node = id},
-                                NULL);
+                                nullptr);
 }
 
 void applier_want_snapshot(struct cluster *c, node_id id) {

@@ -13,7 +13,7 @@
 #include "node/catalog/node_bytes.h"
 
 bool cluster_has_checkpoints(const struct cluster *c) {
-    return c->impl->save != NULL && c->impl->load != NULL;
+    return c->impl->save != nullptr && c->impl->load != nullptr;
 }
 
 /* ---- times ---- */
@@ -539,9 +539,9 @@ static void clear_state(struct cluster *c) {
     c->operator.tries = 0;
     c->isolation = (struct isolation){0};
     c->record.node = 0;
-    c->record.effects = NULL;
+    c->record.effects = nullptr;
     c->record.source = 0;
-    c->record.received = NULL;
+    c->record.received = nullptr;
     c->record.fact_count = c->record.unhashed_count = 0;
     c->record.has_answers = false;
     c->action.crash.u.crash.point = CRASH_NONE;
@@ -566,7 +566,7 @@ bool cluster_load(struct cluster *c, const struct cluster_config *config, struct
                   struct bytes_reader *r) {
     static struct choices none = CHOICES_NONE;
     assert(cluster_has_checkpoints(c));
-    assert(config_problem(config) == NULL);
+    assert(config_problem(config) == nullptr);
     cluster_stop(c);
     c->config = *config;
     c->disk_driver = c->driver->reset(c);

@@ -17,7 +17,7 @@ static void interrupt_starts(struct cluster *c) { (void)c; }
 
 static struct files *files(const struct cluster *c, node_id id) {
     (void)c, (void)id;
-    return NULL;
+    return nullptr;
 }
 
 /* ---- pending writes ---- */

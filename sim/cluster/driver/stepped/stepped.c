@@ -21,11 +21,11 @@
 static bool open_driver(struct cluster *c) {
     for (node_id id = 1; id <= NODE_MAX; id++) node_prepare(c->impl, id, cluster_node(c, id));
     c->driver_state = calloc(NODE_MAX + 1, sizeof(struct file_disk));
-    return c->driver_state != NULL;
+    return c->driver_state != nullptr;
 }
 
 static void close_driver(struct cluster *c) {
-    for (node_id id = 1; id <= NODE_MAX && c->driver_state != NULL; id++)
+    for (node_id id = 1; id <= NODE_MAX && c->driver_state != nullptr; id++)
         file_disk_free(stepped_file_disk(c, id));
     free(c->driver_state);
 }
@@ -53,7 +53,7 @@ static void __attribute__((cold)) fill_effects(struct cluster *c) {
 
 /* Returns what a library of node.h gets from the C library in its next call. */
 static struct simulated_libc *simulated_libc_of(const struct cluster *c, node_id id) {
-    static _Thread_local struct simulated_libc libc;
+    static thread_local struct simulated_libc libc;
     uint64_t words[] = {c->config.node_seed, id, c->processes[id].start_count, c->steps};
     libc.monotonic_us = cluster_node_us(c, id);
     libc.wall_us = libc.monotonic_us + cluster_wall_offset_us(c, id);
@@ -68,7 +68,7 @@ static void __attribute__((noinline)) step_library(struct cluster *c, node_id id
     simulated_libc_current = simulated_libc_of(c, id);
     c->impl->step(cluster_node(c, id), event, &c->effects);
     c->impl->view(cluster_node(c, id), &c->processes[id].view);
-    simulated_libc_current = NULL;
+    simulated_libc_current = nullptr;
 }
 
 #ifndef CONTRACT_STEPS
@@ -108,7 +108,7 @@ static void start(struct cluster *c, node_id id, const struct node_config *confi
     }
     c->impl->start(cluster_node(c, id), config, disk, &c->effects);
     c->impl->view(cluster_node(c, id), &p->view);
-    simulated_libc_current = NULL;
+    simulated_libc_current = nullptr;
     struct contract_breach breach;
     if (!contract_start(c, id, &breach)) {
         refuse_answer(c, id, &breach);
@@ -158,7 +158,7 @@ static void start_probe(const struct cluster *c, node_id id, enum probe_disk dis
                         struct probe *out) {
     assert(disk != PROBE_EMPTY);
     (void)disk;
-    static _Thread_local struct node_effects ignored;
+    static thread_local struct node_effects ignored;
     const struct node_config config = node_options(c, id);
     node_prepare(c->impl, id, c->memory);
     c->impl->start(c->memory, &config, &c->disks[id], &ignored);
@@ -219,7 +219,7 @@ static struct simulated_libc event_clocks(const struct cluster *c, node_id id) {
 
 static const char *stacks(const struct cluster *c, node_id id) {
     (void)c, (void)id;
-    return NULL;
+    return nullptr;
 }
 
 const struct driver stepped_driver = {

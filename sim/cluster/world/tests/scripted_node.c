@@ -96,13 +96,13 @@ static void start(void *node, const struct node_config *config, const struct dis
         script_set_entry(s, s->view.last + 1, disk->entries[i]);
     s->effects.timer = NODE_TIMER_ELECTION;
     take_effects(s, out);
-    if (s->at_start != NULL) s->at_start(s, out);
+    if (s->at_start != nullptr) s->at_start(s, out);
 }
 
 static void step(void *node, const struct node_event *event, struct node_effects *out) {
     struct script *s = script_of(node);
     s->event = *event;
-    if (s->before_step != NULL) s->before_step(s);
+    if (s->before_step != nullptr) s->before_step(s);
     take_effects(s, out);
 }
 

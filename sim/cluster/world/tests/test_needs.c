@@ -26,7 +26,7 @@ static void declare(uint32_t flags) {
 Test(cluster, needs_are_settings) {
     static const uint32_t flags[] = {NODE_NEEDS_TCP, NODE_NEEDS_NEW_IDS, NODE_NEEDS_TWO_VOTERS,
                                      NODE_NEEDS_EQUAL_OPTIONS};
-    for (const struct node_need *need = node_needs; need->field != NULL; need++) {
+    for (const struct node_need *need = node_needs; need->field != nullptr; need++) {
         const struct config_field *field = config_find(need->field);
         declare(flags[need - node_needs]);
         struct cluster_config config = quiet(3), expected = config;

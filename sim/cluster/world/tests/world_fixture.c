@@ -120,7 +120,7 @@ static void open_world(void) {
     for (uint32_t id = 1; id <= NODE_MAX; id++)
         scripts[id] = (struct script){.forgets = true, .before_step = before_step};
     world = cluster_new(&impl);
-    cr_assert(world != NULL);
+    cr_assert(world != nullptr);
 }
 
 static void close_world(void) {

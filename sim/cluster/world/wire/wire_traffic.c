@@ -166,7 +166,7 @@ static bool lacks_votes(const struct wire_log *log) {
 /* A single voter writes without a message, and may still be the only one before the liveness phase. */
 void wire_traffic_conclude(const struct cluster *c) {
     const struct wire_decoder *decoder = node_facts(c->impl)->decoder;
-    if (decoder == NULL || c->config.nodes == 1) return;
+    if (decoder == nullptr || c->config.nodes == 1) return;
     const uint64_t written_step = first_acknowledged_step(&c->kv_history);
     if (written_step == 0) return;
     if (!c->is_liveness_phase && (!decoder->has_all_voters || c->setup_awaits != 0)) return;

@@ -5,7 +5,7 @@
 #include "cluster/world/cluster.h"
 
 static inline bool wire_is_decoded(const struct cluster *c) {
-    return node_facts(c->impl)->decoder != NULL;
+    return node_facts(c->impl)->decoder != nullptr;
 }
 
 /* A single node sends nothing. */

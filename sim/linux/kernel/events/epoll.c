@@ -29,7 +29,7 @@ static void enqueue(struct watch *watch) {
     struct queue *queue = watch->instance->state;
     if (watch->is_queued) return;
     watch->is_queued = true;
-    watch->next_queued = NULL;
+    watch->next_queued = nullptr;
     *queue->end = watch;
     queue->end = &watch->next_queued;
 }
@@ -41,7 +41,7 @@ static void dequeue(struct watch *watch) {
     struct watch **link = &queue->first;
     while (*link != watch) link = &(*link)->next_queued;
     *link = watch->next_queued;
-    if (*link == NULL) queue->end = link;
+    if (*link == nullptr) queue->end = link;
 }
 
 /* The flags of `wanted`, such as EPOLLET, are not among the events of any target. */
@@ -56,7 +56,7 @@ static void trigger(struct watch *watch) {
 }
 
 void epoll_note_edge(const struct description *target, uint32_t events) {
-    for (struct watch *w = watches; w != NULL; w = w->next)
+    for (struct watch *w = watches; w != nullptr; w = w->next)
         if (w->target == target && (w->wanted.events & events)) trigger(w);
 }
 
@@ -64,7 +64,7 @@ void epoll_note_edge(const struct description *target, uint32_t events) {
 
 static uint32_t instance_events(const struct description *d) {
     const struct queue *queue = d->state;
-    for (const struct watch *w = queue->first; w != NULL; w = w->next_queued)
+    for (const struct watch *w = queue->first; w != nullptr; w = w->next_queued)
         if (events_of(w) != 0) return READY_IN;
     return 0;
 }
@@ -92,13 +92,13 @@ static void remove_watch(struct watch **link) {
 }
 
 void epoll_forget(const struct description *d) {
-    for (struct watch **link = &watches; *link != NULL;)
+    for (struct watch **link = &watches; *link != nullptr;)
         if ((*link)->instance == d || (*link)->target == d) remove_watch(link);
         else link = &(*link)->next;
 }
 
 static bool leads_to(const struct description *source, const struct description *target) {
-    for (const struct watch *w = watches; w != NULL; w = w->next)
+    for (const struct watch *w = watches; w != nullptr; w = w->next)
         if (w->instance == source && (w->target == target || leads_to(w->target, target)))
             return true;
     return false;
@@ -114,20 +114,20 @@ static int set_events(struct watch *watch, const struct epoll_event *event) {
 /* EPOLLEXCLUSIVE allows a wake-up of several instances, so it needs no code. */
 static int control(struct watch key, int operation, const struct epoll_event *event) {
     struct watch **link = &watches;
-    while (*link != NULL && ((*link)->instance != key.instance || (*link)->target != key.target ||
+    while (*link != nullptr && ((*link)->instance != key.instance || (*link)->target != key.target ||
                              (*link)->descriptor != key.descriptor))
         link = &(*link)->next;
     switch (operation) {
     case EPOLL_CTL_ADD:
-        if (*link != NULL) return -EEXIST;
+        if (*link != nullptr) return -EEXIST;
         if (leads_to(key.target, key.instance)) return -ELOOP;
         *link = malloc(sizeof **link);
-        if (*link == NULL) return -ENOMEM;
+        if (*link == nullptr) return -ENOMEM;
         **link = key;
         return set_events(*link, event);
-    case EPOLL_CTL_MOD: return *link != NULL ? set_events(*link, event) : -ENOENT;
+    case EPOLL_CTL_MOD: return *link != nullptr ? set_events(*link, event) : -ENOENT;
     case EPOLL_CTL_DEL:
-        if (*link == NULL) return -ENOENT;
+        if (*link == nullptr) return -ENOENT;
         remove_watch(link);
         return 0;
     default: return -EINVAL;
@@ -138,9 +138,9 @@ REPLACES int epoll_ctl(int instance, int operation, int descriptor, struct epoll
     const struct watch key = {.instance = description_of(instance),
                               .target = description_of(descriptor),
                               .descriptor = descriptor};
-    if (event == NULL && operation != EPOLL_CTL_DEL) return int_result(-EFAULT);
-    if (key.instance == NULL || key.target == NULL) return int_result(-EBADF);
-    if (key.target->waitable == NULL) return int_result(-EPERM);
+    if (event == nullptr && operation != EPOLL_CTL_DEL) return int_result(-EFAULT);
+    if (key.instance == nullptr || key.target == nullptr) return int_result(-EBADF);
+    if (key.target->waitable == nullptr) return int_result(-EPERM);
     if (key.instance->waitable != &instance_type || key.instance == key.target)
         return int_result(-EINVAL);
     return int_result(control(key, operation, event));
@@ -156,7 +156,7 @@ struct harvest {
 
 static long try_harvest(void *argument) {
     const struct harvest *harvest = argument;
-    const struct watch *first_requeued = NULL;
+    const struct watch *first_requeued = nullptr;
     int count = 0;
     while (count < harvest->count_max && harvest->queue->first != first_requeued) {
         struct watch *watch = harvest->queue->first;
@@ -168,7 +168,7 @@ static long try_harvest(void *argument) {
             watch->wanted.events = 0;
         } else if (!(watch->wanted.events & EPOLLET)) {
             enqueue(watch);
-            if (first_requeued == NULL) first_requeued = watch;
+            if (first_requeued == nullptr) first_requeued = watch;
         }
     }
     return count > 0 ? count : -EAGAIN;
@@ -177,8 +177,8 @@ static long try_harvest(void *argument) {
 static int wait_until(int instance, struct epoll_event *out, int count_max, uint64_t deadline_us) {
     struct description *d = description_of(instance);
     struct harvest harvest = {readiness_state(d, &instance_type), out, count_max};
-    if (d == NULL) return int_result(-EBADF);
-    if (harvest.queue == NULL || count_max <= 0) return int_result(-EINVAL);
+    if (d == nullptr) return int_result(-EBADF);
+    if (harvest.queue == nullptr || count_max <= 0) return int_result(-EINVAL);
     description_hold(d);
     const long count = readiness_await(try_harvest, &harvest, deadline_us);
     description_release(d);

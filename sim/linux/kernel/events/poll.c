@@ -10,8 +10,8 @@
 /* Files and devices are always ready. */
 static uint32_t events_of(int descriptor) {
     const struct description *d = description_of(descriptor);
-    if (d == NULL || (d->flags & O_PATH)) return POLLNVAL;
-    return d->waitable != NULL ? d->waitable->events(d) : READY_IN | READY_OUT;
+    if (d == nullptr || (d->flags & O_PATH)) return POLLNVAL;
+    return d->waitable != nullptr ? d->waitable->events(d) : READY_IN | READY_OUT;
 }
 
 static int count_result(long result) { return result == -EAGAIN ? 0 : int_result(result); }
@@ -70,7 +70,7 @@ enum { SETS = 3 };
 
 struct select_request {
     int count;
-    fd_set *wanted[SETS]; /* Each may be NULL, or have room for only `count` bits. */
+    fd_set *wanted[SETS]; /* Each may be nullptr, or have room for only `count` bits. */
     fd_set found[SETS];
 };
 
@@ -79,7 +79,7 @@ static long try_select(void *argument) {
     struct select_request *request = argument;
     long ready = 0;
     for (size_t set = 0; set < SETS; set++) {
-        for (int n = 0; n < request->count && request->wanted[set] != NULL; n++) {
+        for (int n = 0; n < request->count && request->wanted[set] != nullptr; n++) {
             if (!FD_ISSET(n, request->wanted[set])) continue;
             const uint32_t present = events_of(n);
             if (present & POLLNVAL) return -EBADF;
@@ -101,7 +101,7 @@ REPLACES int pselect(int count, fd_set *reads, fd_set *writes, fd_set *errors,
         count_result(readiness_await(try_select, &request, clocks_deadline_after(timeout)));
     if (ready < 0) return ready;
     for (size_t set = 0; set < SETS; set++)
-        for (int n = 0; n < request.count && request.wanted[set] != NULL; n++)
+        for (int n = 0; n < request.count && request.wanted[set] != nullptr; n++)
             if (!FD_ISSET(n, &request.found[set])) FD_CLR(n, request.wanted[set]);
     return ready;
 }
@@ -110,11 +110,11 @@ REPLACES int pselect(int count, fd_set *reads, fd_set *writes, fd_set *errors,
 REPLACES int select(int count, fd_set *reads, fd_set *writes, fd_set *errors,
                     struct timeval *timeout) {
     enum { MILLION = 1000 * 1000 };
-    if (timeout == NULL) return pselect(count, reads, writes, errors, NULL, NULL);
+    if (timeout == nullptr) return pselect(count, reads, writes, errors, nullptr, nullptr);
     const struct timespec duration = {timeout->tv_sec + timeout->tv_usec / MILLION,
                                       timeout->tv_usec % MILLION * 1000};
     const uint64_t end_us = clocks_deadline_after(&duration);
-    const int ready = pselect(count, reads, writes, errors, &duration, NULL);
+    const int ready = pselect(count, reads, writes, errors, &duration, nullptr);
     const uint64_t now_us = clocks_deadline_after(&(struct timespec){0});
     const uint64_t left_us = end_us > now_us ? end_us - now_us : 0;
     if (ready >= 0)

@@ -15,11 +15,11 @@ int readiness_open(const struct waitable *type, size_t size, int flags) {
                                          .flags = flags & ~O_CLOEXEC,
                                          .waitable = type,
                                          .state = calloc(1, size)};
-    return contents.state != NULL ? descriptor_open(contents, (flags & O_CLOEXEC) != 0) : -ENOMEM;
+    return contents.state != nullptr ? descriptor_open(contents, (flags & O_CLOEXEC) != 0) : -ENOMEM;
 }
 
 void *readiness_state(const struct description *d, const struct waitable *type) {
-    return d != NULL && d->waitable == type ? d->state : NULL;
+    return d != nullptr && d->waitable == type ? d->state : nullptr;
 }
 
 void readiness_announce(const struct description *d, uint32_t events) {
@@ -50,5 +50,5 @@ uint64_t readiness_deadline(const struct description *d) {
 
 uint64_t readiness_deadline_after_ms(int timeout_ms) {
     const struct timespec timeout = {timeout_ms / 1000, timeout_ms % 1000 * 1000000L};
-    return clocks_deadline_after(timeout_ms >= 0 ? &timeout : NULL);
+    return clocks_deadline_after(timeout_ms >= 0 ? &timeout : nullptr);
 }

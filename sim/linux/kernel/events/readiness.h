@@ -14,20 +14,20 @@
 enum { READY_IN = POLLIN | POLLRDNORM, READY_OUT = POLLOUT | POLLWRNORM };
 
 /* The operations of one type. The caller of `read` and `write`, which may block, holds the
- * description. If they are NULL, the calls fail with EINVAL. */
+ * description. If they are nullptr, the calls fail with EINVAL. */
 struct waitable {
     mode_t mode; /* For fstat(). */
     long (*read)(struct description *, void *bytes, size_t size);
     long (*write)(struct description *, const void *bytes, size_t size);
     uint32_t (*events)(const struct description *); /* As poll() reports them now. */
-    void (*close)(const struct description *);      /* May be NULL. The caller frees the state. */
-    size_t (*count_readable)(const struct description *); /* For FIONREAD; may be NULL. */
+    void (*close)(const struct description *);      /* May be nullptr. The caller frees the state. */
+    size_t (*count_readable)(const struct description *); /* For FIONREAD; may be nullptr. */
 };
 
 /* Returns the descriptor of a new description, whose state is `size` zeroed bytes. `flags` are those
  * of open(). */
 int readiness_open(const struct waitable *, size_t size, int flags);
-/* Returns the state, or NULL if the description is NULL or of another type. */
+/* Returns the state, or nullptr if the description is nullptr or of another type. */
 void *readiness_state(const struct description *, const struct waitable *);
 
 /* These events have just happened, which is an edge for epoll. */

@@ -24,8 +24,8 @@ static struct timer *timers;
 
 /* The present, on the clock of this deadline. Only an absolute timer follows the wall clock. */
 static uint64_t now_like(uint64_t deadline_us) {
-    if (deadline_us < DEADLINE_ON_WALL) return kernel_host != NULL ? kernel_host->now_us : 0;
-    return DEADLINE_ON_WALL + (kernel_host != NULL ? kernel_host->wall_us : 0);
+    if (deadline_us < DEADLINE_ON_WALL) return kernel_host != nullptr ? kernel_host->now_us : 0;
+    return DEADLINE_ON_WALL + (kernel_host != nullptr ? kernel_host->wall_us : 0);
 }
 
 static bool is_due(const struct timer *t) { return t->deadline_us <= now_like(t->deadline_us); }
@@ -45,11 +45,11 @@ static bool is_awaited(const struct timer *t) {
 
 void timers_expire(void) {
     for (;;) {
-        struct timer *first = NULL;
-        for (struct timer *t = timers; t != NULL; t = t->next)
+        struct timer *first = nullptr;
+        for (struct timer *t = timers; t != nullptr; t = t->next)
             if (is_awaited(t) && is_due(t) && (!first || t->deadline_us < first->deadline_us))
                 first = t;
-        if (first == NULL) return;
+        if (first == nullptr) return;
         count_expiries(first);
         readiness_announce(first->description, POLLIN);
     }
@@ -59,7 +59,7 @@ void timers_expire(void) {
  * backwards delays no monotonic timer. A jump forwards is then noticed only when the wait ends. */
 uint64_t timers_first_deadline(uint64_t deadline_us) {
     uint64_t wall_deadline_us = DEADLINE_NEVER;
-    for (const struct timer *t = timers; t != NULL; t = t->next) {
+    for (const struct timer *t = timers; t != nullptr; t = t->next) {
         uint64_t *first_us = t->deadline_us < DEADLINE_ON_WALL ? &deadline_us : &wall_deadline_us;
         if (is_awaited(t) && t->deadline_us < *first_us) *first_us = t->deadline_us;
     }
@@ -90,8 +90,8 @@ static uint32_t timer_events(const struct description *d) {
 
 static void timer_close(const struct description *d) {
     struct timer **link = &timers;
-    while (*link != NULL && *link != d->state) link = &(*link)->next;
-    if (*link != NULL) *link = (*link)->next; /* A timer that got no descriptor is not listed. */
+    while (*link != nullptr && *link != d->state) link = &(*link)->next;
+    if (*link != nullptr) *link = (*link)->next; /* A timer that got no descriptor is not listed. */
 }
 
 static const struct waitable timer_type = {
@@ -121,7 +121,7 @@ REPLACES int timerfd_gettime(int descriptor, struct itimerspec *out) {
     scheduler_poll_clock();
     const struct description *d = description_of(descriptor);
     struct timer *t = readiness_state(d, &timer_type);
-    if (t == NULL) return int_result(d == NULL ? -EBADF : -EINVAL);
+    if (t == nullptr) return int_result(d == nullptr ? -EBADF : -EINVAL);
     timers_expire();
     count_expiries(t);
     const bool is_armed = t->deadline_us != DEADLINE_NEVER;
@@ -132,7 +132,7 @@ REPLACES int timerfd_gettime(int descriptor, struct itimerspec *out) {
 
 REPLACES int timerfd_settime(int descriptor, int flags, const struct itimerspec *setting,
                              struct itimerspec *previous) {
-    if (setting == NULL) return int_result(-EFAULT);
+    if (setting == nullptr) return int_result(-EFAULT);
     const struct itimerspec wanted = *setting;
     if (flags & TFD_TIMER_CANCEL_ON_SET)
         kernel_unsupported("timerfd_settime", "TFD_TIMER_CANCEL_ON_SET is not simulated");
@@ -140,7 +140,7 @@ REPLACES int timerfd_settime(int descriptor, int flags, const struct itimerspec 
         !clocks_is_valid_time(&wanted.it_interval))
         return int_result(-EINVAL);
     struct itimerspec unused;
-    if (timerfd_gettime(descriptor, previous != NULL ? previous : &unused) < 0) return -1;
+    if (timerfd_gettime(descriptor, previous != nullptr ? previous : &unused) < 0) return -1;
     struct timer *t = description_of(descriptor)->state;
     t->count = 0;
     t->interval_us = clocks_deadline_at(CLOCK_MONOTONIC, &wanted.it_interval);

@@ -14,7 +14,7 @@ enum { BILLION = 1000 * 1000 * 1000 };
 static mode_t creation_mask = 022;
 
 static struct file_attributes change(uint64_t id, struct file_attributes wanted) {
-    if (kernel_hooks.change_attributes == NULL || id == PATH_IMPLIED_ID)
+    if (kernel_hooks.change_attributes == nullptr || id == PATH_IMPLIED_ID)
         return (struct file_attributes){0};
     return kernel_hooks.change_attributes(id, wanted);
 }
@@ -29,7 +29,7 @@ void attributes_add(struct stat *status) {
 void attributes_create(const struct path *path, mode_t mode) {
     struct host_stat status;
     mode &= ~creation_mask;
-    if (kernel_hooks.change_attributes == NULL || mode == (S_IFREG | 0644) ||
+    if (kernel_hooks.change_attributes == nullptr || mode == (S_IFREG | 0644) ||
         mode == (S_IFDIR | 0755))
         return;
     if (path_stat(path, &status) == 0) change(status.id, (struct file_attributes){.mode = mode});
@@ -79,34 +79,34 @@ REPLACES_ALSO(chown, lchown);
 
 REPLACES int fchown(int descriptor, uid_t user, gid_t group) {
     (void)user, (void)group;
-    return int_result(description_of(descriptor) != NULL ? 0 : -EBADF);
+    return int_result(description_of(descriptor) != nullptr ? 0 : -EBADF);
 }
 
 /* ---- times; only that of the last modification is kept ---- */
 
 static struct file_attributes at_time(const struct timespec *time) {
-    if (time == NULL || time->tv_nsec == UTIME_NOW)
+    if (time == nullptr || time->tv_nsec == UTIME_NOW)
         return (struct file_attributes){
             .has_time = true,
-            .modified_ns = kernel_host != NULL ? (int64_t)kernel_host->wall_us * 1000 : 0};
+            .modified_ns = kernel_host != nullptr ? (int64_t)kernel_host->wall_us * 1000 : 0};
     return (struct file_attributes){
         .has_time = time->tv_nsec != UTIME_OMIT,
         .modified_ns = (int64_t)((uint64_t)time->tv_sec * BILLION + (uint64_t)time->tv_nsec)};
 }
 
 static struct file_attributes at_rough_time(const struct timeval times[2]) {
-    return at_time(times != NULL ? &(struct timespec){times[1].tv_sec, times[1].tv_usec * 1000}
-                                 : NULL);
+    return at_time(times != nullptr ? &(struct timespec){times[1].tv_sec, times[1].tv_usec * 1000}
+                                 : nullptr);
 }
 
 REPLACES int utimensat(int directory, const char *name, const struct timespec times[2], int flags) {
     (void)flags;
-    return change_at(directory, name, 0, at_time(times != NULL ? &times[1] : NULL));
+    return change_at(directory, name, 0, at_time(times != nullptr ? &times[1] : nullptr));
 }
 
 REPLACES int futimens(int descriptor, const struct timespec times[2]) {
     if (descriptor < 0) return int_result(-EBADF);
-    return change_at(descriptor, "", AT_EMPTY_PATH, at_time(times != NULL ? &times[1] : NULL));
+    return change_at(descriptor, "", AT_EMPTY_PATH, at_time(times != nullptr ? &times[1] : nullptr));
 }
 
 REPLACES int utimes(const char *name, const struct timeval times[2]) {
@@ -120,5 +120,5 @@ REPLACES int futimes(int descriptor, const struct timeval times[2]) {
 
 REPLACES int utime(const char *name, const struct utimbuf *times) {
     return change_at(AT_FDCWD, name, 0,
-                     at_time(times != NULL ? &(struct timespec){times->modtime, 0} : NULL));
+                     at_time(times != nullptr ? &(struct timespec){times->modtime, 0} : nullptr));
 }

@@ -36,7 +36,7 @@ bool description_is_writable(const struct description *d) {
 static void close_contents(const struct description *d) {
     if (d->kind == DESCRIPTION_FILE) kernel_host->close(kernel_host, d->file);
     if (d->kind == DESCRIPTION_DIRECTORY) anchor_free(d->anchor);
-    if (d->waitable != NULL && d->waitable->close != NULL) d->waitable->close(d);
+    if (d->waitable != nullptr && d->waitable->close != nullptr) d->waitable->close(d);
     free(d->listing);
     free(d->state);
 }
@@ -57,23 +57,23 @@ void description_release(struct description *d) {
 /* The link to the first descriptor that has at least this number. */
 static struct descriptor **search(int number) {
     struct descriptor **link = &descriptors;
-    while (*link != NULL && (*link)->number < number) link = &(*link)->next;
+    while (*link != nullptr && (*link)->number < number) link = &(*link)->next;
     return link;
 }
 
 static struct descriptor *find(int number) {
     struct descriptor *found = *search(number);
-    return found != NULL && found->number == number ? found : NULL;
+    return found != nullptr && found->number == number ? found : nullptr;
 }
 
 struct description *description_of(int descriptor) {
     const struct descriptor *found = find(descriptor);
-    return found != NULL ? found->description : NULL;
+    return found != nullptr ? found->description : nullptr;
 }
 
 uint32_t descriptors_count(void) {
     uint32_t count = 0;
-    for (const struct descriptor *d = descriptors; d != NULL; d = d->next) count++;
+    for (const struct descriptor *d = descriptors; d != nullptr; d = d->next) count++;
     return count;
 }
 
@@ -83,10 +83,10 @@ static int add(struct description *d, int number, bool is_close_on_exec) {
         number == descriptor_range.first ? descriptor_range.limit : DESCRIPTOR_CHOSEN_LIMIT;
     assert(number >= 0);
     struct descriptor **link = search(number);
-    for (; *link != NULL && (*link)->number == number; number++) link = &(*link)->next;
+    for (; *link != nullptr && (*link)->number == number; number++) link = &(*link)->next;
     if (number >= limit) return kernel_fail_at_limit(EMFILE, descriptor_range.words);
     struct descriptor *added = malloc(sizeof *added);
-    if (added == NULL) return -ENOMEM;
+    if (added == nullptr) return -ENOMEM;
     *added = (struct descriptor){number, is_close_on_exec, d, *link};
     *link = added;
     description_hold(d);
@@ -95,7 +95,7 @@ static int add(struct description *d, int number, bool is_close_on_exec) {
 
 static int add_new(struct description contents, int first, bool is_close_on_exec) {
     struct description *d = malloc(sizeof *d);
-    if (d == NULL) {
+    if (d == nullptr) {
         close_contents(&contents);
         return -ENOMEM;
     }
@@ -120,7 +120,7 @@ __attribute__((constructor)) static void open_standard_descriptors(void) {
 
 static int remove_descriptor(int number) {
     struct descriptor **link = search(number), *removed = *link;
-    if (removed == NULL || removed->number != number) return -EBADF;
+    if (removed == nullptr || removed->number != number) return -EBADF;
     *link = removed->next;
     locks_release_process(removed->description);
     description_release(removed->description);
@@ -135,14 +135,14 @@ REPLACES int dup(int descriptor) { return fcntl(descriptor, F_DUPFD, 0); }
 REPLACES int dup3(int source, int target, int flags) {
     struct description *d = description_of(source);
     if (source == target || (flags & ~O_CLOEXEC) != 0) return int_result(-EINVAL);
-    if (d == NULL || target < 0 || target >= DESCRIPTOR_CHOSEN_LIMIT) return int_result(-EBADF);
+    if (d == nullptr || target < 0 || target >= DESCRIPTOR_CHOSEN_LIMIT) return int_result(-EBADF);
     remove_descriptor(target);
     return int_result(add(d, target, flags != 0));
 }
 
 REPLACES int dup2(int source, int target) {
     if (source != target) return dup3(source, target, 0);
-    return int_result(find(source) != NULL ? source : -EBADF);
+    return int_result(find(source) != nullptr ? source : -EBADF);
 }
 
 /* ---- control ---- */
@@ -179,12 +179,12 @@ REPLACES int fcntl(int descriptor, int command, ...) {
     void *argument = va_arg(arguments, void *);
     va_end(arguments);
     struct descriptor *found = find(descriptor);
-    return int_result(found != NULL ? control(found, command, argument) : -EBADF);
+    return int_result(found != nullptr ? control(found, command, argument) : -EBADF);
 }
 REPLACES_ALSO(fcntl, fcntl64);
 
 static int count_readable(const struct description *d, int *out) {
-    if (d->waitable != NULL && d->waitable->count_readable != NULL)
+    if (d->waitable != nullptr && d->waitable->count_readable != nullptr)
         *out = (int)d->waitable->count_readable(d);
     else if (d->kind != DESCRIPTION_FILE) return -ENOTTY;
     else *out = (int)(kernel_host->size(kernel_host, d->file) - (long)d->offset);
@@ -198,7 +198,7 @@ REPLACES int ioctl(int descriptor, unsigned long request, ...) {
     int *argument = va_arg(arguments, int *);
     va_end(arguments);
     struct description *d = description_of(descriptor);
-    if (d == NULL) return int_result(-EBADF);
+    if (d == nullptr) return int_result(-EBADF);
     switch (request) {
     case FIOCLEX: return fcntl(descriptor, F_SETFD, FD_CLOEXEC);
     case FIONCLEX: return fcntl(descriptor, F_SETFD, 0);
@@ -209,6 +209,6 @@ REPLACES int ioctl(int descriptor, unsigned long request, ...) {
 }
 
 REPLACES int isatty(int descriptor) {
-    errno = find(descriptor) != NULL ? ENOTTY : EBADF;
+    errno = find(descriptor) != nullptr ? ENOTTY : EBADF;
     return 0;
 }

@@ -53,13 +53,13 @@ struct description {
     uint32_t reported_syncs;         /* syncfs() fails if proxy_failed_syncs() exceeds this. */
     struct anchor *anchor;           /* DESCRIPTION_DIRECTORY */
     struct listing *listing;         /* Its entries, once they are read; free() releases them. */
-    const struct waitable *waitable; /* DESCRIPTION_WAITABLE; otherwise NULL. */
+    const struct waitable *waitable; /* DESCRIPTION_WAITABLE; otherwise nullptr. */
     void *state;                     /* That of its type; free() releases it. */
 };
 
 /* Returns the descriptor of a copy of `contents`. After a failure, it closes what that refers to. */
 int descriptor_open(struct description contents, bool is_close_on_exec);
-/* NULL: it is not open. Another thread may close it, so hold it across a call that blocks. */
+/* nullptr: it is not open. Another thread may close it, so hold it across a call that blocks. */
 struct description *description_of(int descriptor);
 uint32_t descriptors_count(void);
 void description_hold(struct description *);

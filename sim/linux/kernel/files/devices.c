@@ -40,8 +40,8 @@ static void end_line(void) {
 
 /* The buffer is allocated without tracing, too, so that a trace does not change later addresses. */
 static long write_log(const char *text, size_t size) {
-    if (line == NULL) line = malloc(LINE_LENGTH_MAX + 1);
-    if (line == NULL) return -ENOMEM;
+    if (line == nullptr) line = malloc(LINE_LENGTH_MAX + 1);
+    if (line == nullptr) return -ENOMEM;
     if (!kernel_is_tracing) return (long)size;
     for (size_t i = 0; i < size; i++) {
         if (text[i] == '\n' || line_length == LINE_LENGTH_MAX) end_line();
@@ -51,5 +51,5 @@ static long write_log(const char *text, size_t size) {
 }
 
 long device_write(enum description_kind kind, const void *bytes, size_t size) {
-    return kind == DESCRIPTION_LOG && kernel_host != NULL ? write_log(bytes, size) : (long)size;
+    return kind == DESCRIPTION_LOG && kernel_host != nullptr ? write_log(bytes, size) : (long)size;
 }

@@ -21,7 +21,7 @@ struct __dirstream {
 /* Returns the length of the name, or 0 at the end. */
 static int name_at(const struct anchor *directory, size_t nth, char *name, size_t size) {
     if (directory->is_removed) return 0;
-    if (nth >= 2 && kernel_host == NULL) return 0;
+    if (nth >= 2 && kernel_host == nullptr) return 0;
     if (nth >= 2)
         return kernel_host->list(kernel_host, directory->path.text, (uint32_t)nth - 2, name, size);
     memcpy(name, nth == 0 ? ".\0" : "..", 3);
@@ -46,7 +46,7 @@ static void shuffle(struct listing *listing, uint64_t seed) {
 }
 
 static void arrange(struct listing *listing) {
-    const uint32_t seed = kernel_host != NULL ? kernel_host->directory_order(kernel_host) : 0;
+    const uint32_t seed = kernel_host != nullptr ? kernel_host->directory_order(kernel_host) : 0;
     if (seed > 0) shuffle(listing, seed);
     for (size_t i = 0; i < listing->count; i++) listing->entries[i].d_off = (off_t)i + 1;
 }
@@ -57,7 +57,7 @@ static int list(int descriptor, struct description *d) {
     while (name_at(d->anchor, count, entry.d_name, sizeof entry.d_name) > 0) count++;
     free(d->listing);
     d->listing = calloc(1, sizeof *d->listing + count * sizeof entry);
-    if (d->listing == NULL) return -ENOMEM;
+    if (d->listing == nullptr) return -ENOMEM;
     for (size_t i = 0; i < count; i++) {
         struct dirent *e = &d->listing->entries[d->listing->count];
         const size_t length = (size_t)name_at(d->anchor, i, e->d_name, sizeof e->d_name);
@@ -73,16 +73,16 @@ static int list(int descriptor, struct description *d) {
     return 0;
 }
 
-/* Sets `out` to NULL at the end. The entry is valid until the directory is read from its start. */
+/* Sets `out` to nullptr at the end. The entry is valid until the directory is read from its start. */
 static int read_entry(int descriptor, struct dirent **out) {
     struct description *d = description_of(descriptor);
-    *out = NULL;
-    if (d == NULL) return -EBADF;
+    *out = nullptr;
+    if (d == nullptr) return -EBADF;
     const bool is_on_disk =
         d->kind == DESCRIPTION_DIRECTORY; /* A mounted one brings its listing. */
-    if (!is_on_disk && d->listing == NULL) return -ENOTDIR;
+    if (!is_on_disk && d->listing == nullptr) return -ENOTDIR;
     const int error =
-        is_on_disk && (d->listing == NULL || d->offset == 0) ? list(descriptor, d) : 0;
+        is_on_disk && (d->listing == nullptr || d->offset == 0) ? list(descriptor, d) : 0;
     if (error == 0 && d->offset < d->listing->count) *out = &d->listing->entries[d->offset++];
     return error;
 }
@@ -91,7 +91,7 @@ REPLACES ssize_t getdents64(int descriptor, void *out, size_t size) {
     for (size_t used = 0;;) {
         struct dirent *entry;
         const int error = read_entry(descriptor, &entry);
-        if (entry == NULL) return long_result(error < 0 ? error : (long)used);
+        if (entry == nullptr) return long_result(error < 0 ? error : (long)used);
         if (entry->d_reclen > size - used) {
             description_of(descriptor)->offset--;
             return long_result(used > 0 ? (long)used : -EINVAL);
@@ -105,18 +105,18 @@ REPLACES ssize_t getdents64(int descriptor, void *out, size_t size) {
 
 REPLACES DIR *fdopendir(int descriptor) {
     const struct description *d = description_of(descriptor);
-    if (d == NULL) return null_result(-EBADF);
+    if (d == nullptr) return null_result(-EBADF);
     if (d->kind != DESCRIPTION_DIRECTORY) return null_result(-ENOTDIR);
     DIR *stream = malloc(sizeof *stream);
-    if (stream != NULL) stream->descriptor = descriptor;
+    if (stream != nullptr) stream->descriptor = descriptor;
     return stream;
 }
 
 REPLACES DIR *opendir(const char *name) {
     const int descriptor = open(name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (descriptor < 0) return NULL;
+    if (descriptor < 0) return nullptr;
     DIR *stream = fdopendir(descriptor);
-    if (stream == NULL) close(descriptor);
+    if (stream == nullptr) close(descriptor);
     return stream;
 }
 
@@ -131,7 +131,7 @@ REPLACES_ALSO(readdir, readdir64);
 
 REPLACES int readdir_r(DIR *stream, struct dirent *buffer, struct dirent **out) {
     const int error = read_entry(stream->descriptor, out);
-    if (*out != NULL) *out = memcpy(buffer, *out, (*out)->d_reclen);
+    if (*out != nullptr) *out = memcpy(buffer, *out, (*out)->d_reclen);
     return -error;
 }
 REPLACES_ALSO(readdir_r, readdir64_r);
@@ -154,10 +154,10 @@ static int copy_entries(struct listing *listing, struct dirent ***out,
                         int (*is_wanted)(const struct dirent *)) {
     struct dirent **copies = (struct dirent **)calloc(listing->count + 1, sizeof(struct dirent *));
     int count = 0;
-    for (size_t i = 0; copies != NULL && i < listing->count; i++) {
-        if (is_wanted != NULL && !is_wanted(&listing->entries[i])) continue;
+    for (size_t i = 0; copies != nullptr && i < listing->count; i++) {
+        if (is_wanted != nullptr && !is_wanted(&listing->entries[i])) continue;
         copies[count] = malloc(sizeof **copies);
-        if (copies[count] == NULL) {
+        if (copies[count] == nullptr) {
             while (count > 0) free(copies[--count]);
             free((void *)copies);
             return -ENOMEM;
@@ -165,7 +165,7 @@ static int copy_entries(struct listing *listing, struct dirent ***out,
         *copies[count++] = listing->entries[i];
     }
     *out = copies;
-    return copies != NULL ? count : -ENOMEM;
+    return copies != nullptr ? count : -ENOMEM;
 }
 
 REPLACES int scandir(const char *name, struct dirent ***out,
@@ -177,7 +177,7 @@ REPLACES int scandir(const char *name, struct dirent ***out,
     int result = list(descriptor, d);
     if (result == 0) result = copy_entries(d->listing, out, is_wanted);
     close(descriptor);
-    if (result > 0 && compare != NULL)
+    if (result > 0 && compare != nullptr)
         qsort((void *)*out, (size_t)result, sizeof(struct dirent *), (comparison_fn_t)compare);
     return int_result(result);
 }

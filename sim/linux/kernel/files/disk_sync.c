@@ -65,7 +65,7 @@ static int sync_item(const struct item *item) {
 
 /* Going backwards, it syncs each directory after its entries. It returns the first error, but continues after it. */
 static int sync_disk(void) {
-    if (kernel_host == NULL) return 0;
+    if (kernel_host == nullptr) return 0;
     const struct census census = take_census();
     int error = 0;
     for (size_t i = census.count; i-- > 0;) {
@@ -82,7 +82,7 @@ uint32_t disk_sync_reported(void) { return reported_syncs; }
 
 REPLACES int syncfs(int descriptor) {
     struct description *d = description_of(descriptor);
-    if (d == NULL || (d->flags & O_PATH)) return int_result(-EBADF);
+    if (d == nullptr || (d->flags & O_PATH)) return int_result(-EBADF);
     if (d->kind != DESCRIPTION_FILE && d->kind != DESCRIPTION_DIRECTORY) return 0;
     description_hold(d);
     int error = sync_disk();

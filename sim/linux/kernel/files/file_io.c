@@ -18,7 +18,7 @@ enum { AT_OWN_OFFSET = -1 };
 /* ---- reads ---- */
 
 static long read_waitable(struct description *d, void *bytes, size_t size) {
-    if (d->waitable->read == NULL) return -EINVAL;
+    if (d->waitable->read == nullptr) return -EINVAL;
     description_hold(d);
     const long result = d->waitable->read(d, bytes, size);
     description_release(d);
@@ -27,9 +27,9 @@ static long read_waitable(struct description *d, void *bytes, size_t size) {
 
 static long read_at(int descriptor, void *bytes, size_t size, off_t offset) {
     struct description *d = description_of(descriptor);
-    if (d == NULL || !description_is_readable(d)) return -EBADF;
+    if (d == nullptr || !description_is_readable(d)) return -EBADF;
     if (d->kind == DESCRIPTION_DIRECTORY) return -EISDIR;
-    if (d->waitable != NULL)
+    if (d->waitable != nullptr)
         return offset == AT_OWN_OFFSET ? read_waitable(d, bytes, size) : -ESPIPE;
     if (d->kind != DESCRIPTION_FILE) return device_read(d->kind, bytes, size);
     const uint64_t start = offset == AT_OWN_OFFSET ? d->offset : (uint64_t)offset;
@@ -62,7 +62,7 @@ REPLACES_ALSO(__pread_chk, __pread64_chk);
 /* ---- writes ---- */
 
 static long write_waitable(struct description *d, const void *bytes, size_t size) {
-    if (d->waitable->write == NULL) return -EINVAL;
+    if (d->waitable->write == nullptr) return -EINVAL;
     description_hold(d);
     const long result = d->waitable->write(d, bytes, size);
     description_release(d);
@@ -73,9 +73,9 @@ static long write_waitable(struct description *d, const void *bytes, size_t size
  * offset of pwrite(). */
 static long write_at(int descriptor, const void *bytes, size_t size, off_t offset, int flags) {
     struct description *d = description_of(descriptor);
-    if (d == NULL || !description_is_writable(d)) return -EBADF;
+    if (d == nullptr || !description_is_writable(d)) return -EBADF;
     if (descriptor == STDERR_FILENO) CALL_HOOK(note_error_output, (bytes, size));
-    if (d->waitable != NULL)
+    if (d->waitable != nullptr)
         return offset == AT_OWN_OFFSET ? write_waitable(d, bytes, size) : -ESPIPE;
     if (d->kind != DESCRIPTION_FILE) return device_write(d->kind, bytes, size);
     flags |= d->flags;
@@ -154,7 +154,7 @@ REPLACES ssize_t writev(int descriptor, const struct iovec *parts, int count) {
 /* Without blocks, the only hole is at the end of the file, which POSIX allows. */
 static long seek_extent(const struct description *d, off_t offset, int whence, long size) {
     if (offset < 0 || offset >= size) return -ENXIO;
-    if (kernel_blocks() == NULL) return whence == SEEK_DATA ? offset : size;
+    if (kernel_blocks() == nullptr) return whence == SEEK_DATA ? offset : size;
     page_cache_write_back();
     if (whence == SEEK_HOLE) return (long)kernel_blocks()->next_hole(d->file, (uint64_t)offset);
     const long data = (long)kernel_hooks.next_data(d->file, (uint64_t)offset);
@@ -172,9 +172,9 @@ static long seek_target(const struct description *d, off_t offset, int whence) {
 
 REPLACES off_t lseek(int descriptor, off_t offset, int whence) {
     struct description *d = description_of(descriptor);
-    if (d == NULL || (d->flags & O_PATH)) return long_result(-EBADF);
+    if (d == nullptr || (d->flags & O_PATH)) return long_result(-EBADF);
     if (d->kind == DESCRIPTION_LOG) return long_result(-ESPIPE);
-    if (d->waitable != NULL) return long_result(d->waitable->mode & S_IFMT ? -ESPIPE : 0);
+    if (d->waitable != nullptr) return long_result(d->waitable->mode & S_IFMT ? -ESPIPE : 0);
     const long target = seek_target(d, offset, whence);
     if (target >= 0) d->offset = (uint64_t)target;
     return long_result(target);
@@ -186,18 +186,18 @@ REPLACES_ALSO(lseek, lseek64);
 static long copy(int source, off64_t *source_offset, int target, off64_t *target_offset,
                  size_t size) {
     enum { COPY_MAX = 1 << 20 }; /* Callers must expect a short count. */
-    const off_t start = source_offset != NULL ? *source_offset : lseek(source, 0, SEEK_CUR);
-    if (start < 0 || (target_offset != NULL && *target_offset < 0)) return -EINVAL;
+    const off_t start = source_offset != nullptr ? *source_offset : lseek(source, 0, SEEK_CUR);
+    if (start < 0 || (target_offset != nullptr && *target_offset < 0)) return -EINVAL;
     if (size > COPY_MAX) size = COPY_MAX;
     char *buffer = malloc(size + 1);
-    long result = buffer != NULL ? read_at(source, buffer, size, start) : -ENOMEM;
-    const off_t offset = target_offset != NULL ? *target_offset : AT_OWN_OFFSET;
+    long result = buffer != nullptr ? read_at(source, buffer, size, start) : -ENOMEM;
+    const off_t offset = target_offset != nullptr ? *target_offset : AT_OWN_OFFSET;
     if (result >= 0) result = write_at(target, buffer, (size_t)result, offset, 0);
     free(buffer);
     if (result < 0) return result;
-    if (source_offset != NULL) *source_offset += result;
+    if (source_offset != nullptr) *source_offset += result;
     else lseek(source, start + result, SEEK_SET);
-    if (target_offset != NULL) *target_offset += result;
+    if (target_offset != nullptr) *target_offset += result;
     return result;
 }
 
@@ -214,23 +214,23 @@ static bool overlaps(const struct description *source, uint64_t source_start,
 REPLACES ssize_t copy_file_range(int source, off64_t *source_offset, int target,
                                  off64_t *target_offset, size_t size, unsigned flags) {
     const struct description *from = description_of(source), *to = description_of(target);
-    if (from == NULL || to == NULL) return long_result(-EBADF);
+    if (from == nullptr || to == nullptr) return long_result(-EBADF);
     if (from->kind == DESCRIPTION_DIRECTORY || to->kind == DESCRIPTION_DIRECTORY)
         return long_result(-EISDIR);
     if (flags != 0 || from->kind != DESCRIPTION_FILE || to->kind != DESCRIPTION_FILE)
         return long_result(-EINVAL);
     if (!description_is_readable(from) || !description_is_writable(to) || (to->flags & O_APPEND))
         return long_result(-EBADF);
-    if (overlaps(from, source_offset != NULL ? (uint64_t)*source_offset : from->offset, to,
-                 target_offset != NULL ? (uint64_t)*target_offset : to->offset, size))
+    if (overlaps(from, source_offset != nullptr ? (uint64_t)*source_offset : from->offset, to,
+                 target_offset != nullptr ? (uint64_t)*target_offset : to->offset, size))
         return long_result(-EINVAL);
     return long_result(copy(source, source_offset, target, target_offset, size));
 }
 
 REPLACES ssize_t sendfile(int target, int source, off_t *offset, size_t size) {
     const struct description *to = description_of(target);
-    if (to == NULL || description_of(source) == NULL) return long_result(-EBADF);
-    return long_result(to->flags & O_APPEND ? -EINVAL : copy(source, offset, target, NULL, size));
+    if (to == nullptr || description_of(source) == nullptr) return long_result(-EBADF);
+    return long_result(to->flags & O_APPEND ? -EINVAL : copy(source, offset, target, nullptr, size));
 }
 REPLACES_ALSO(sendfile, sendfile64);
 
@@ -238,7 +238,7 @@ REPLACES_ALSO(sendfile, sendfile64);
 
 REPLACES int ftruncate(int descriptor, off_t size) {
     const struct description *d = description_of(descriptor);
-    if (d == NULL) return int_result(-EBADF);
+    if (d == nullptr) return int_result(-EBADF);
     if (size < 0 || d->kind != DESCRIPTION_FILE || !description_is_writable(d))
         return int_result(-EINVAL);
     return int_result(kernel_host->truncate(kernel_host, d->file, (uint64_t)size));
@@ -258,12 +258,12 @@ REPLACES_ALSO(truncate, truncate64);
  * reserves a whole file, and nothing beyond its end. */
 static int allocate(int descriptor, int mode, off_t offset, off_t size) {
     const struct description *d = description_of(descriptor);
-    if (d != NULL && (offset < 0 || size <= 0)) return -EINVAL;
-    if (d == NULL || !description_is_writable(d)) return -EBADF;
+    if (d != nullptr && (offset < 0 || size <= 0)) return -EINVAL;
+    if (d == nullptr || !description_is_writable(d)) return -EBADF;
     if (d->kind != DESCRIPTION_FILE) return -ENODEV;
     if (mode != 0 && mode != FALLOC_FL_KEEP_SIZE) return -EOPNOTSUPP;
     const uint64_t end = (uint64_t)offset + (uint64_t)size;
-    if (kernel_blocks() == NULL)
+    if (kernel_blocks() == nullptr)
         return mode == 0 ? kernel_host->allocate(kernel_host, d->file, end) : 0;
     const int error = kernel_blocks()->reserve(d->file, (uint64_t)offset, end);
     if (error < 0 || mode != 0 || end <= (uint64_t)kernel_host->size(kernel_host, d->file))
@@ -284,7 +284,7 @@ REPLACES_ALSO(posix_fallocate, posix_fallocate64);
 /* ---- syncs ---- */
 
 static int sync_description(const struct description *d) {
-    if (d == NULL || (d->flags & O_PATH)) return -EBADF;
+    if (d == nullptr || (d->flags & O_PATH)) return -EBADF;
     if (d->kind == DESCRIPTION_DIRECTORY) {
         const struct anchor *a = d->anchor;
         return a->is_removed ? 0 : kernel_host->sync_directory(kernel_host, a->path.text);
@@ -302,7 +302,7 @@ REPLACES_ALSO(fsync, fdatasync);
 
 REPLACES int posix_fadvise(int descriptor, off_t offset, off_t size, int advice) {
     (void)offset;
-    if (description_of(descriptor) == NULL) return EBADF;
+    if (description_of(descriptor) == nullptr) return EBADF;
     return size < 0 || advice < POSIX_FADV_NORMAL || advice > POSIX_FADV_NOREUSE ? EINVAL : 0;
 }
 REPLACES_ALSO(posix_fadvise, posix_fadvise64);
@@ -315,9 +315,9 @@ REPLACES ssize_t readahead(int descriptor, off64_t offset, size_t size) {
 REPLACES int sync_file_range(int descriptor, off64_t offset, off64_t size, unsigned flags) {
     (void)offset, (void)size, (void)flags;
     const struct description *d = description_of(descriptor);
-    if (d == NULL) return int_result(-EBADF);
+    if (d == nullptr) return int_result(-EBADF);
     if (d->kind != DESCRIPTION_FILE) return 0;
-    if (kernel_hooks.note_range_sync == NULL || !kernel_hooks.note_range_sync(d->file))
+    if (kernel_hooks.note_range_sync == nullptr || !kernel_hooks.note_range_sync(d->file))
         kernel_host->log(kernel_host, "sync_file_range() makes nothing durable");
     return 0;
 }

@@ -11,7 +11,7 @@
 /* The ranges of one owner in one file do not overlap. */
 struct lock {
     uint64_t file;                   /* host_stat.id */
-    const struct description *owner; /* NULL: the process. */
+    const struct description *owner; /* nullptr: the process. */
     bool is_flock;                   /* These ignore the locks of fcntl(), as on Linux. */
     short type;                      /* F_RDLCK or F_WRLCK; F_UNLCK only in a request. */
     int64_t first, last;
@@ -25,17 +25,17 @@ static bool overlap(const struct lock *a, const struct lock *b) {
 }
 
 static const struct lock *find_conflict(const struct lock *request) {
-    if (request->type == F_UNLCK) return NULL;
-    for (const struct lock *l = locks; l != NULL; l = l->next)
+    if (request->type == F_UNLCK) return nullptr;
+    for (const struct lock *l = locks; l != nullptr; l = l->next)
         if (l->owner != request->owner && overlap(l, request) &&
             (l->type == F_WRLCK || request->type == F_WRLCK))
             return l;
-    return NULL;
+    return nullptr;
 }
 
 static int add(struct lock contents) {
     struct lock *added = malloc(sizeof *added);
-    if (added == NULL) return -ENOLCK;
+    if (added == nullptr) return -ENOLCK;
     *added = contents;
     added->next = locks;
     locks = added;
@@ -44,7 +44,7 @@ static int add(struct lock contents) {
 
 /* Removes the range from the locks of its owner. */
 static int unlock(const struct lock *range) {
-    for (struct lock **link = &locks; *link != NULL;) {
+    for (struct lock **link = &locks; *link != nullptr;) {
         struct lock *l = *link;
         if (l->owner != range->owner || !overlap(l, range)) {
             link = &l->next;
@@ -68,10 +68,10 @@ static int unlock(const struct lock *range) {
 }
 
 static int set_lock(struct description *d, const struct lock *request, bool may_wait) {
-    if (!may_wait && find_conflict(request) != NULL) return -EAGAIN;
+    if (!may_wait && find_conflict(request) != nullptr) return -EAGAIN;
     description_hold(d);
-    while (find_conflict(request) != NULL)
-        scheduler_wait((struct wait){WAIT_FILE_LOCK, (const void *)&locks, DEADLINE_NEVER, NULL});
+    while (find_conflict(request) != nullptr)
+        scheduler_wait((struct wait){WAIT_FILE_LOCK, (const void *)&locks, DEADLINE_NEVER, nullptr});
     int error = unlock(request);
     if (error == 0 && request->type != F_UNLCK) error = add(*request);
     description_release(d);
@@ -84,7 +84,7 @@ static struct lock whole_file(const struct description *d, bool is_flock) {
 
 void locks_release_process(const struct description *d) {
     struct lock range = whole_file(d, false);
-    range.owner = NULL;
+    range.owner = nullptr;
     unlock(&range);
 }
 
@@ -114,7 +114,7 @@ static int parse_range(const struct description *d, const struct flock *given, s
 }
 
 static void describe_conflict(const struct lock *conflict, struct flock *out) {
-    if (conflict == NULL) {
+    if (conflict == nullptr) {
         out->l_type = F_UNLCK;
         return;
     }
@@ -123,12 +123,12 @@ static void describe_conflict(const struct lock *conflict, struct flock *out) {
         .l_whence = SEEK_SET,
         .l_start = conflict->first,
         .l_len = conflict->last == INT64_MAX ? 0 : conflict->last - conflict->first + 1,
-        .l_pid = conflict->owner != NULL ? -1 : getpid()};
+        .l_pid = conflict->owner != nullptr ? -1 : getpid()};
 }
 
 int locks_control(struct description *d, int command, struct flock *given) {
     struct lock request = whole_file(d, false);
-    if (command == F_GETLK || command == F_SETLK || command == F_SETLKW) request.owner = NULL;
+    if (command == F_GETLK || command == F_SETLK || command == F_SETLKW) request.owner = nullptr;
     request.type = given->l_type;
     if (request.type != F_RDLCK && request.type != F_WRLCK && request.type != F_UNLCK)
         return -EINVAL;
@@ -161,7 +161,7 @@ REPLACES_ALSO(lockf, lockf64);
 
 REPLACES int flock(int descriptor, int operation) {
     struct description *d = description_of(descriptor);
-    if (d == NULL) return int_result(-EBADF);
+    if (d == nullptr) return int_result(-EBADF);
     struct lock request = whole_file(d, true);
     switch (operation & ~LOCK_NB) {
     case LOCK_SH: request.type = F_RDLCK; break;

@@ -103,7 +103,7 @@ static int remove_name(int directory, const char *name, bool is_directory) {
     if (status.is_directory != is_directory) return is_directory ? -ENOTDIR : -EISDIR;
     if (path.has_no_name) return -EINVAL;
     error = kernel_host->unlink(kernel_host, path.text);
-    if (error == 0 && is_directory) anchors_follow(&path, NULL);
+    if (error == 0 && is_directory) anchors_follow(&path, nullptr);
     return error;
 }
 

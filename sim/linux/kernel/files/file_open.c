@@ -18,7 +18,7 @@ static int open_directory(const struct path *path, int flags, struct description
     if ((flags & (O_ACCMODE | O_CREAT | O_TRUNC)) != O_RDONLY) return -EISDIR;
     out->kind = DESCRIPTION_DIRECTORY;
     out->anchor = anchor_new(path);
-    return out->anchor != NULL ? 0 : -ENOMEM;
+    return out->anchor != nullptr ? 0 : -ENOMEM;
 }
 
 /* O_APPEND is left to write(), because fcntl() can change it. */
@@ -97,12 +97,12 @@ REPLACES_ALSO(creat, creat64);
 
 enum { RANDOM_LETTERS = 6 };
 
-/* Returns the placeholders in a name such as "logXXXXXX.tmp", or NULL. */
+/* Returns the placeholders in a name such as "logXXXXXX.tmp", or nullptr. */
 static char *find_placeholders(char *name, int suffix_length) {
     const size_t length = strlen(name);
-    if (suffix_length < 0 || length < RANDOM_LETTERS + (size_t)suffix_length) return NULL;
+    if (suffix_length < 0 || length < RANDOM_LETTERS + (size_t)suffix_length) return nullptr;
     char *placeholders = name + length - suffix_length - RANDOM_LETTERS;
-    return strncmp(placeholders, "XXXXXX", RANDOM_LETTERS) == 0 ? placeholders : NULL;
+    return strncmp(placeholders, "XXXXXX", RANDOM_LETTERS) == 0 ? placeholders : nullptr;
 }
 
 static void draw_letters(char *out) {
@@ -114,7 +114,7 @@ static void draw_letters(char *out) {
 /* The disk holds far fewer names than can be drawn, so the loops below end. */
 REPLACES int mkostemps(char *name, int suffix_length, int flags) {
     char *placeholders = find_placeholders(name, suffix_length);
-    if (placeholders == NULL) return int_result(-EINVAL);
+    if (placeholders == nullptr) return int_result(-EINVAL);
     for (;;) {
         draw_letters(placeholders);
         const int result =
@@ -135,10 +135,10 @@ REPLACES_ALSO(mkstemp, mkstemp64);
 
 REPLACES char *mkdtemp(char *name) {
     char *placeholders = find_placeholders(name, 0);
-    if (placeholders == NULL) return null_result(-EINVAL);
+    if (placeholders == nullptr) return null_result(-EINVAL);
     for (;;) {
         draw_letters(placeholders);
         if (mkdir(name, S_IRWXU) == 0) return name;
-        if (errno != EEXIST) return NULL;
+        if (errno != EEXIST) return nullptr;
     }
 }

@@ -11,7 +11,7 @@ long vector_allocate(const struct iovec *parts, size_t count, char **out) {
     for (size_t i = 0; i < count; i++)
         if (__builtin_add_overflow(size, parts[i].iov_len, &size)) return -EINVAL;
     *out = malloc((size_t)size + 1);
-    return *out != NULL ? size : -ENOMEM;
+    return *out != nullptr ? size : -ENOMEM;
 }
 
 long vector_gather(const struct iovec *parts, size_t count, char **out) {

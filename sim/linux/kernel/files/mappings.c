@@ -17,7 +17,7 @@ struct mapping {
     char *start;
     size_t size;
     int protection, flags;
-    struct description *file; /* NULL: it is anonymous. */
+    struct description *file; /* nullptr: it is anonymous. */
     uint64_t offset;          /* Of `start` in the file. */
     bool is_cut;              /* The program has asked for more pages after its end; see cut(). */
     struct cached_file *cached;
@@ -37,7 +37,7 @@ static size_t whole_pages(size_t size) {
 }
 
 static bool is_shared_file(const struct mapping *m) {
-    return m->file != NULL && (m->flags & MAP_TYPE) != MAP_PRIVATE;
+    return m->file != nullptr && (m->flags & MAP_TYPE) != MAP_PRIVATE;
 }
 
 static bool writes_file(const struct mapping *m) {
@@ -46,15 +46,15 @@ static bool writes_file(const struct mapping *m) {
 
 static struct mapping *find(const void *address) {
     struct mapping *m = mappings;
-    while (m != NULL && (uintptr_t)address - (uintptr_t)m->start >= m->size) m = m->next;
+    while (m != nullptr && (uintptr_t)address - (uintptr_t)m->start >= m->size) m = m->next;
     return m;
 }
 
 size_t mappings_first_part(const void *start, size_t size, bool *is_mapped) {
     const struct mapping *m = find(start);
-    *is_mapped = m != NULL;
-    if (m != NULL) return min(size, m->size - (size_t)((const char *)start - m->start));
-    for (m = mappings; m != NULL; m = m->next)
+    *is_mapped = m != nullptr;
+    if (m != nullptr) return min(size, m->size - (size_t)((const char *)start - m->start));
+    for (m = mappings; m != nullptr; m = m->next)
         size = min(size, (uintptr_t)m->start - (uintptr_t)start);
     return size;
 }
@@ -63,11 +63,11 @@ size_t mappings_first_part(const void *start, size_t size, bool *is_mapped) {
 
 static struct mapping *add(struct mapping contents) {
     struct mapping *m = malloc(sizeof *m);
-    if (m == NULL) kernel_panic("out of memory", "the heap has no room for another mapping");
+    if (m == nullptr) kernel_panic("out of memory", "the heap has no room for another mapping");
     *m = contents;
     m->next = mappings;
     mappings = m;
-    if (m->file != NULL) description_hold(m->file);
+    if (m->file != nullptr) description_hold(m->file);
     return m;
 }
 
@@ -75,7 +75,7 @@ static struct mapping *add(struct mapping contents) {
  * pages need no addresses. */
 static void cut(struct mapping *m) {
     size_t size = kernel_hooks.file_mapping_max;
-    if (m->file == NULL || m->size <= size) return;
+    if (m->file == nullptr || m->size <= size) return;
     const uint64_t end = (uint64_t)kernel_host->size(kernel_host, m->file->file);
     if (end > m->offset + size) size = whole_pages(end - m->offset);
     m->is_cut = m->size > size;
@@ -85,13 +85,13 @@ static void cut(struct mapping *m) {
 /* A file that grew beyond a cut would let the program reach the pages of another mapping. */
 static void bound_size(struct cached_file *f) {
     f->size_max = SIZE_MAX;
-    for (const struct mapping *m = mappings; m != NULL; m = m->next)
+    for (const struct mapping *m = mappings; m != nullptr; m = m->next)
         if (m->cached == f && m->is_cut) f->size_max = min(f->size_max, m->offset + m->size);
 }
 
 static void split_at(uint64_t block, char *address) {
     struct mapping *m = find(address);
-    if (m == NULL || m->block != block || m->start == address) return;
+    if (m == nullptr || m->block != block || m->start == address) return;
     const size_t kept = (size_t)(address - m->start);
     struct mapping *rest = add(*m);
     rest->start = address;
@@ -114,7 +114,7 @@ struct range {
 static int isolate(void *start, size_t size, struct range *out) {
     if (!is_aligned((uintptr_t)start)) return -EINVAL;
     const struct mapping *first = find(start);
-    if (first == NULL) return -ENOMEM;
+    if (first == nullptr) return -ENOMEM;
     *out = (struct range){first->block, start, whole_pages(size)};
     split_at(out->block, out->start);
     split_at(out->block, out->start + out->size);
@@ -128,23 +128,23 @@ static bool is_inside(const struct mapping *m, const struct range *range) {
 /* The cache must keep a file while it has any mapping. REQUIRES: this one has left the list. */
 static void release_file(const struct mapping *m) {
     const struct mapping *other = mappings;
-    while (other != NULL && other->cached != m->cached) other = other->next;
-    if (other != NULL) m->cached->file = other->file->file;
+    while (other != nullptr && other->cached != m->cached) other = other->next;
+    if (other != nullptr) m->cached->file = other->file->file;
     bound_size(m->cached);
     description_release(m->file);
 }
 
 static void remove_range(const struct range *range, bool keeps_pages) {
-    for (struct mapping **link = &mappings; *link != NULL;) {
+    for (struct mapping **link = &mappings; *link != nullptr;) {
         struct mapping *m = *link;
         if (!is_inside(m, range)) {
             link = &m->next;
             continue;
         }
         *link = m->next;
-        if (m->file != NULL) release_file(m);
+        if (m->file != nullptr) release_file(m);
         if (!keeps_pages) kernel_hooks.release_pages(m->start, m->size);
-        else if (m->file != NULL) kernel_hooks.replace_pages(m->start, m->size);
+        else if (m->file != nullptr) kernel_hooks.replace_pages(m->start, m->size);
         free(m);
     }
 }
@@ -161,7 +161,7 @@ static int lack_addresses(void) {
 }
 
 static int check_file(const struct mapping *m) {
-    if (m->file == NULL) return -EBADF;
+    if (m->file == nullptr) return -EBADF;
     if (!description_is_readable(m->file)) return -EACCES;
     if (writes_file(m) && !description_is_writable(m->file)) return -EACCES;
     return m->file->kind == DESCRIPTION_FILE ? 0 : -ENODEV;
@@ -172,7 +172,7 @@ static int take_place_of(void *start, struct mapping *m) {
     const int error = isolate(start, m->size, &range);
     const struct mapping *last = find((char *)start + m->size - 1);
     if (error == -EINVAL) return error;
-    if (error < 0 || last == NULL || last->block != range.block)
+    if (error < 0 || last == nullptr || last->block != range.block)
         kernel_unsupported("mmap", "MAP_FIXED can only replace a part of an earlier mapping");
     remove_range(&range, true);
     m->block = range.block;
@@ -185,7 +185,7 @@ static int take_place_of(void *start, struct mapping *m) {
 static int take_free_place(void *start, struct mapping *m) {
     if (!is_aligned((uintptr_t)start)) return -EINVAL;
     m->start = kernel_hooks.take_pages_at(start, m->size);
-    return m->start != NULL ? 0 : -EEXIST;
+    return m->start != nullptr ? 0 : -EEXIST;
 }
 
 static void require(long result) {
@@ -211,8 +211,8 @@ static void *map(struct mapping wanted, void *start, off_t offset) {
     if (wanted.flags & MAP_FIXED_NOREPLACE) error = take_free_place(start, &wanted);
     else if (wanted.flags & MAP_FIXED) error = take_place_of(start, &wanted);
     else wanted.start = kernel_hooks.take_pages(wanted.size);
-    if (wanted.start == NULL) return map_failure(error < 0 ? error : lack_addresses());
-    if (wanted.file != NULL) error = attach_file(&wanted);
+    if (wanted.start == nullptr) return map_failure(error < 0 ? error : lack_addresses());
+    if (wanted.file != nullptr) error = attach_file(&wanted);
     if (error < 0) {
         kernel_hooks.release_pages(wanted.start, wanted.size);
         return map_failure(error);
@@ -229,13 +229,13 @@ REPLACES void *mmap(void *start, size_t size, int protection, int flags, int des
     int error = 0;
     if (!(flags & MAP_ANONYMOUS)) {
         wanted.file = description_of(descriptor);
-        if (wanted.file != NULL && wanted.file->kind == DESCRIPTION_ZERO) wanted.file = NULL;
+        if (wanted.file != nullptr && wanted.file->kind == DESCRIPTION_ZERO) wanted.file = nullptr;
         else error = check_file(&wanted);
     }
     if (wanted.size == 0 || offset < 0 || !is_aligned((uintptr_t)offset) ||
         (flags & MAP_TYPE) == 0 || (flags & MAP_TYPE) > MAP_SHARED_VALIDATE)
         error = -EINVAL;
-    if (error == 0 && wanted.file != NULL &&
+    if (error == 0 && wanted.file != nullptr &&
         (uint64_t)offset > INT64_MAX - min(wanted.size, kernel_hooks.file_mapping_max))
         error = -EOVERFLOW;
     return error < 0 ? map_failure(error) : map(wanted, start, offset);
@@ -254,15 +254,15 @@ static void *move(struct mapping *m, size_t size) {
     struct mapping moved = {.size = size, .file = m->file, .offset = m->offset};
     cut(&moved);
     char *start = kernel_hooks.take_pages(moved.size);
-    if (start == NULL) return map_failure(lack_addresses());
-    if (m->file == NULL) memcpy(start, m->start, m->size);
+    if (start == nullptr) return map_failure(lack_addresses());
+    if (m->file == nullptr) memcpy(start, m->start, m->size);
     else require(REAL(mremap, m->start, m->size, moved.size, MREMAP_MAYMOVE | MREMAP_FIXED, start));
     kernel_hooks.release_pages(m->start, m->size);
     m->block = ++last_block;
     m->start = start;
     m->size = moved.size;
     m->is_cut = moved.is_cut;
-    if (m->file != NULL) bound_size(m->cached);
+    if (m->file != nullptr) bound_size(m->cached);
     return start;
 }
 
@@ -275,7 +275,7 @@ REPLACES void *mremap(void *start, size_t old_size, size_t new_size, int flags, 
     if (error < 0) return map_failure(error == -ENOMEM ? -EFAULT : error);
     if (new_size > old_size) return flags != 0 ? move(find(start), new_size) : map_failure(-ENOMEM);
     const struct mapping *tail = find(range.start + new_size);
-    if (new_size < old_size && tail != NULL && tail->block == range.block)
+    if (new_size < old_size && tail != nullptr && tail->block == range.block)
         munmap(range.start + new_size, old_size - new_size);
     return start;
 }
@@ -286,7 +286,7 @@ static int protect(struct mapping *m, int protection) {
         return -EACCES;
     m->protection = protection;
     if (writes_file(m)) page_cache_watch(m->cached);
-    if (m->file != NULL) require(REAL(mprotect, m->start, m->size, protection & ACCESS));
+    if (m->file != nullptr) require(REAL(mprotect, m->start, m->size, protection & ACCESS));
     return 0;
 }
 
@@ -297,7 +297,7 @@ REPLACES int mprotect(void *start, size_t size, int protection) {
     struct range range = {0};
     int error = isolate(start, size, &range);
     if (error < 0) return int_result(error == -ENOMEM ? 0 : error); /* It may be from malloc(). */
-    for (struct mapping *m = mappings; m != NULL && error == 0; m = m->next)
+    for (struct mapping *m = mappings; m != nullptr && error == 0; m = m->next)
         if (is_inside(m, &range)) error = protect(m, protection);
     return int_result(error);
 }
@@ -312,7 +312,7 @@ static int sync_pages(const struct mapping *m, const char *start, size_t size) {
 static size_t joined_size(const struct mapping *m) {
     for (size_t size = m->size;;) {
         const struct mapping *next = find(m->start + size);
-        if (next == NULL || !is_shared_file(next) || !is_shared_file(m) ||
+        if (next == nullptr || !is_shared_file(next) || !is_shared_file(m) ||
             next->cached != m->cached || next->offset != m->offset + size)
             return size;
         size += next->size;
@@ -328,7 +328,7 @@ REPLACES int msync(void *start, size_t size, int flags) {
     size = whole_pages(size);
     for (const char *at = start;;) {
         const struct mapping *m = find(at);
-        if (m == NULL) return int_result(size > 0 ? -ENOMEM : 0);
+        if (m == nullptr) return int_result(size > 0 ? -ENOMEM : 0);
         const size_t joined = joined_size(m), part = min(size, joined - (size_t)(at - m->start));
         const bool is_cut = find(m->start + joined - 1)->is_cut;
         const int error = is_shared_file(m) && kind == MS_SYNC ? sync_pages(m, at, part) : 0;
@@ -347,11 +347,11 @@ REPLACES int madvise(void *start, size_t size, int advice) {
     if (advice != MADV_DONTNEED) return 0;
     /* After mprotect(), the range may consist of several mappings. */
     const uintptr_t begin = (uintptr_t)start, end = begin + whole_pages(size);
-    for (const struct mapping *m = mappings; m != NULL; m = m->next) {
+    for (const struct mapping *m = mappings; m != nullptr; m = m->next) {
         const uintptr_t first = begin > (uintptr_t)m->start ? begin : (uintptr_t)m->start;
         const uintptr_t last = min(end, (uintptr_t)m->start + m->size);
         if (first >= last || (m->flags & MAP_SHARED)) continue;
-        if (m->file == NULL) kernel_hooks.zero_pages((void *)first, last - first);
+        if (m->file == nullptr) kernel_hooks.zero_pages((void *)first, last - first);
         else REAL(madvise, first, last - first, MADV_DONTNEED);
     }
     return 0;

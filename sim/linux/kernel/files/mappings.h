@@ -2,7 +2,6 @@
 #ifndef MAPPINGS_H
 #define MAPPINGS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Returns the size of the longest start of a range that lies in one mapping, or else in none. */

@@ -20,7 +20,7 @@ enum { BLOCK = 4096, DISK_BLOCKS = 1 << 24 /* 64 GiB */, NAMES_MAX = 1024 };
 /* ---- files ---- */
 
 static uint64_t count_blocks(const struct host_stat *status) {
-    if (kernel_blocks() == NULL) return (status->size + BLOCK - 1) / BLOCK;
+    if (kernel_blocks() == nullptr) return (status->size + BLOCK - 1) / BLOCK;
     return kernel_blocks()->count_blocks(status->id);
 }
 
@@ -45,13 +45,13 @@ static struct stat of_device(enum description_kind kind) {
 
 static int stat_descriptor(int descriptor, struct stat *out) {
     const struct description *d = description_of(descriptor);
-    if (d == NULL) return -EBADF;
+    if (d == nullptr) return -EBADF;
     struct host_stat status = {.id = d->id, .is_directory = true};
     int error = 0;
     if (d->kind == DESCRIPTION_DIRECTORY) status.links = d->anchor->is_removed ? 0 : 1;
     if (d->kind == DESCRIPTION_FILE) error = kernel_host->fstat(kernel_host, d->file, &status);
     if (error == 0) *out = d->id != 0 ? from_host(&status) : of_device(d->kind);
-    if (d->waitable != NULL) out->st_mode = d->waitable->mode;
+    if (d->waitable != nullptr) out->st_mode = d->waitable->mode;
     return error;
 }
 
@@ -70,11 +70,11 @@ static int stat_name(int directory, const char *name, struct stat *out) {
     return error;
 }
 
-/* Rust's std asks whether statx() exists by passing NULL, although glibc declares `name` nonnull. */
+/* Rust's std asks whether statx() exists by passing nullptr, although glibc declares `name` nonnull. */
 static int stat_at(int directory, const char *volatile name, int flags, struct stat *out) {
     if (flags & ~(AT_SYMLINK_NOFOLLOW | AT_NO_AUTOMOUNT | AT_EMPTY_PATH | AT_STATX_SYNC_TYPE))
         return -EINVAL;
-    if (!(flags & AT_EMPTY_PATH) || (name != NULL && name[0] != '\0'))
+    if (!(flags & AT_EMPTY_PATH) || (name != nullptr && name[0] != '\0'))
         return stat_name(directory, name, out);
     return directory == AT_FDCWD ? stat_name(directory, ".", out) : stat_descriptor(directory, out);
 }
@@ -165,7 +165,7 @@ REPLACES_ALSO(readlink, __readlink_chk);
 /* ---- the file system: it claims to be a large ext4, so that no store refuses to start ---- */
 
 static uint64_t count_free_blocks(void) {
-    return kernel_blocks() != NULL ? kernel_blocks()->count_free_blocks() : DISK_BLOCKS;
+    return kernel_blocks() != nullptr ? kernel_blocks()->count_free_blocks() : DISK_BLOCKS;
 }
 
 static struct statfs file_system(void) {
@@ -241,5 +241,5 @@ REPLACES long pathconf(const char *name, int limit) {
 }
 
 REPLACES long fpathconf(int descriptor, int limit) {
-    return description_of(descriptor) == NULL ? long_result(-EBADF) : file_system_limit(limit);
+    return description_of(descriptor) == nullptr ? long_result(-EBADF) : file_system_limit(limit);
 }

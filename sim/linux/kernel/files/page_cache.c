@@ -12,7 +12,7 @@
 
 enum { PAGE = 4096 };
 
-/* It lies outside the heap, which a process that has crashed may have damaged. NULL: the process
+/* It lies outside the heap, which a process that has crashed may have damaged. nullptr: the process
  * has never mapped a file. */
 static struct cache {
     struct host host; /* The functions that those below have displaced. */
@@ -59,10 +59,10 @@ static bool next_extent(const struct cached_file *f, size_t *begin, size_t *end)
 }
 
 static void unwatch(struct cached_file *f) {
-    if (f->view == NULL) return;
+    if (f->view == nullptr) return;
     REAL(munmap, f->view, f->capacity);
     REAL(munmap, f->clean, f->capacity);
-    f->view = f->clean = NULL;
+    f->view = f->clean = nullptr;
 }
 
 static void release(struct cached_file *f) {
@@ -72,7 +72,7 @@ static void release(struct cached_file *f) {
 }
 
 void page_cache_watch(struct cached_file *f) {
-    if (f->view != NULL) return;
+    if (f->view != nullptr) return;
     f->capacity = 2 * f->size + PAGE;
     f->view = (char *)require(REAL(mmap, 0, f->capacity, PROT_READ, MAP_SHARED, f->memory));
     f->clean = kernel_map_shared(0, f->capacity);
@@ -86,7 +86,7 @@ static void resize(struct cached_file *f, size_t size) {
     if (size > f->size_max)
         kernel_unsupported("mmap",
                            "a file grows beyond 256 MiB in an earlier mapping; set its size first");
-    const bool needs_new_copy = f->view != NULL && (size < f->size || size > f->capacity);
+    const bool needs_new_copy = f->view != nullptr && (size < f->size || size > f->capacity);
     require(REAL(ftruncate, f->memory, size));
     f->size = size;
     if (!needs_new_copy) return;
@@ -98,7 +98,7 @@ static void resize(struct cached_file *f, size_t size) {
 
 /* Returns false if the disk has refused a page. */
 static bool write_changes(struct cached_file *f, bool *has_begun) {
-    for (size_t begin, end = 0; f->view != NULL && next_extent(f, &begin, &end);)
+    for (size_t begin, end = 0; f->view != nullptr && next_extent(f, &begin, &end);)
         for (size_t at = begin; at < end; at += PAGE) {
             const size_t size = min(PAGE, end - at);
             if (memcmp(f->view + at, f->clean + at, size) == 0) continue;
@@ -112,7 +112,7 @@ static bool write_changes(struct cached_file *f, bool *has_begun) {
 
 /* A status must not change the disk, so its stores wait for the next event. */
 void page_cache_write_back(void) {
-    if (cache == NULL || scheduler_is_observing()) return;
+    if (cache == nullptr || scheduler_is_observing()) return;
     bool has_begun = false, is_written = true;
     for (uint32_t i = 0; i < cache->count && is_written; i++)
         is_written = write_changes(&cache->files[i], &has_begun);
@@ -127,15 +127,15 @@ void page_cache_write_back(void) {
 static struct cached_file *find_id(uint64_t id) {
     for (uint32_t i = 0; i < cache->count; i++)
         if (cache->files[i].id == id) return &cache->files[i];
-    return NULL;
+    return nullptr;
 }
 
-/* Gives the memory of a cached file the size of that file. Returns NULL for any other. */
+/* Gives the memory of a cached file the size of that file. Returns nullptr for any other. */
 static struct cached_file *follow(int file) {
     struct host_stat status;
-    if (cache->host.fstat(kernel_host, file, &status) < 0) return NULL;
+    if (cache->host.fstat(kernel_host, file, &status) < 0) return nullptr;
     struct cached_file *f = find_id(status.id);
-    if (f != NULL) resize(f, status.size);
+    if (f != nullptr) resize(f, status.size);
     return f;
 }
 
@@ -185,8 +185,8 @@ static int cached_open(struct host *host, const char *path, uint32_t flags) {
 
 static int cached_close(struct host *host, int file) {
     struct cached_file *f = follow(file);
-    if (f != NULL && f->file == file) {
-        if (f->view != NULL) page_cache_write_back();
+    if (f != nullptr && f->file == file) {
+        if (f->view != nullptr) page_cache_write_back();
         release(f);
     }
     return cache->host.close(host, file);
@@ -195,7 +195,7 @@ static int cached_close(struct host *host, int file) {
 static int64_t cached_pread(struct host *host, int file, void *bytes, size_t size,
                             uint64_t offset) {
     const struct cached_file *f = follow(file);
-    if (f != NULL && f->view != NULL) page_cache_write_back();
+    if (f != nullptr && f->view != nullptr) page_cache_write_back();
     return cache->host.pread(host, file, bytes, size, offset);
 }
 
@@ -203,9 +203,9 @@ static int64_t cached_pwrite(struct host *host, int file, const void *bytes, siz
                              uint64_t offset) {
     page_cache_write_back();
     const int64_t written = cache->host.pwrite(host, file, bytes, size, offset);
-    struct cached_file *f = written > 0 ? follow(file) : NULL;
-    if (f == NULL) return written;
-    if (f->clean != NULL) bytes = memcpy(f->clean + offset, bytes, (size_t)written);
+    struct cached_file *f = written > 0 ? follow(file) : nullptr;
+    if (f == nullptr) return written;
+    if (f->clean != nullptr) bytes = memcpy(f->clean + offset, bytes, (size_t)written);
     write_memory(f, bytes, (size_t)written, offset);
     return written;
 }
@@ -256,7 +256,7 @@ static void create_cache(void) {
 /* ---- the life of a cached file ---- */
 
 static size_t skip_hole(const struct cached_file *f, size_t offset) {
-    if (kernel_hooks.next_data == NULL || offset >= f->size) return offset;
+    if (kernel_hooks.next_data == nullptr || offset >= f->size) return offset;
     return kernel_hooks.next_data(f->file, offset);
 }
 
@@ -264,7 +264,7 @@ static size_t skip_hole(const struct cached_file *f, size_t offset) {
 static int load(struct cached_file *f) {
     enum { PART = 16 * PAGE };
     char *part = malloc(PART);
-    long size = part != NULL ? 0 : -ENOMEM;
+    long size = part != nullptr ? 0 : -ENOMEM;
     for (size_t at = skip_hole(f, 0); at < f->size && size >= 0; at = skip_hole(f, at + PART)) {
         size = cache->host.pread(kernel_host, f->file, part, PART, at);
         if (size > 0 && (part[0] != 0 || memcmp(part, part + 1, (size_t)size - 1) != 0))
@@ -275,16 +275,16 @@ static int load(struct cached_file *f) {
 }
 
 int page_cache_open(int file, struct cached_file **out) {
-    if (cache == NULL) create_cache();
+    if (cache == nullptr) create_cache();
     struct host_stat status;
     cache->host.fstat(kernel_host, file, &status);
     *out = find_id(status.id);
-    if (*out != NULL) {
+    if (*out != nullptr) {
         (*out)->file = file;
         return 0;
     }
     struct cached_file *f = find_id(0);
-    if (f == NULL) f = &cache->files[cache->count++];
+    if (f == nullptr) f = &cache->files[cache->count++];
     assert(cache->count <= DESCRIPTOR_LIMIT);
     *f = (struct cached_file){
         .id = status.id, .file = file, .memory = create_memory(), .size_max = SIZE_MAX};
@@ -296,9 +296,9 @@ int page_cache_open(int file, struct cached_file **out) {
 }
 
 void page_cache_drop(void) {
-    if (cache == NULL) return;
+    if (cache == nullptr) return;
     for (uint32_t i = 0; i < cache->count; i++)
         if (cache->files[i].id != 0) release(&cache->files[i]);
     REAL(munmap, cache, sizeof *cache);
-    cache = NULL;
+    cache = nullptr;
 }

@@ -40,7 +40,7 @@ bool path_is_temporary(const struct path *path) {
 static bool is_implied(const struct path *path) {
     struct path plain = *path;
     cut(&plain, path->length);
-    return path->is_absolute && path->length > 0 && kernel_hooks.is_implied_directory != NULL &&
+    return path->is_absolute && path->length > 0 && kernel_hooks.is_implied_directory != nullptr &&
            kernel_hooks.is_implied_directory(plain.text);
 }
 
@@ -61,7 +61,7 @@ void path_provide_implied(const struct path *path, size_t length) {
 
 int path_stat(const struct path *path, struct host_stat *out) {
     const int error =
-        kernel_host == NULL ? -ENOENT : kernel_host->stat(kernel_host, path->text, out);
+        kernel_host == nullptr ? -ENOENT : kernel_host->stat(kernel_host, path->text, out);
     if (error != -ENOENT || (!path_is_temporary(path) && !is_implied(path))) return error;
     *out = (struct host_stat){.id = PATH_IMPLIED_ID, .links = 1, .is_directory = true};
     return 0;
@@ -82,7 +82,7 @@ static int enter(struct path *path, const char *name, size_t size) {
     const int error = require_directory(path);
     if (error < 0 || size == 1) return error;
     const char *slash = strrchr(path->text, '/');
-    cut(path, slash != NULL ? (size_t)(slash - path->text) : 0);
+    cut(path, slash != nullptr ? (size_t)(slash - path->text) : 0);
     return 0;
 }
 
@@ -90,7 +90,7 @@ static int copy_directory(int directory, struct path *out) {
     const struct anchor *anchor = &working_directory;
     if (directory != AT_FDCWD) {
         const struct description *d = description_of(directory);
-        if (d == NULL) return -EBADF;
+        if (d == nullptr) return -EBADF;
         if (d->kind != DESCRIPTION_DIRECTORY) return -ENOTDIR;
         anchor = d->anchor;
     }
@@ -99,7 +99,7 @@ static int copy_directory(int directory, struct path *out) {
 }
 
 int path_resolve(int directory, const char *name, struct path *out) {
-    if (name == NULL) return -EFAULT;
+    if (name == nullptr) return -EFAULT;
     if (name[0] == '\0') return -ENOENT;
     *out = (struct path){.text = ".", .has_no_name = true};
     int error = name[0] == '/' ? 0 : copy_directory(directory, out);
@@ -125,10 +125,10 @@ static int provide_directory(const char *directory, const struct path *path) {
 }
 
 int path_prepare_creation(const struct path *path) {
-    if (kernel_host == NULL)
+    if (kernel_host == nullptr)
         kernel_panic("file in a constructor", "there is no disk yet; create files in start()");
     const char *slash = memrchr(path->text, '/', path->length);
-    if (slash != NULL) path_provide_implied(path, (size_t)(slash - path->text));
+    if (slash != nullptr) path_provide_implied(path, (size_t)(slash - path->text));
     const int error = provide_directory(PATH_TEMPORARY, path);
     return error == 0 && path->is_absolute ? provide_directory("tmp", path) : error;
 }
@@ -143,7 +143,7 @@ static void anchor_set(struct anchor *anchor, const struct path *path) {
 
 struct anchor *anchor_new(const struct path *path) {
     struct anchor *anchor = malloc(sizeof *anchor);
-    if (anchor == NULL) return NULL;
+    if (anchor == nullptr) return nullptr;
     anchor_set(anchor, path);
     anchor->next = working_directory.next;
     working_directory.next = anchor;
@@ -173,10 +173,10 @@ static void move_anchor(struct anchor *anchor, const struct path *source,
 }
 
 void anchors_follow(const struct path *source, const struct path *target) {
-    for (struct anchor *a = &working_directory; a != NULL; a = a->next) {
+    for (struct anchor *a = &working_directory; a != nullptr; a = a->next) {
         if (a->is_removed) continue;
         if (!is_within(&a->path, source)) a->is_removed = target && is_within(&a->path, target);
-        else if (target == NULL) a->is_removed = true;
+        else if (target == nullptr) a->is_removed = true;
         else move_anchor(a, source, target);
     }
 }
@@ -196,11 +196,11 @@ REPLACES int chdir(const char *name) { return int_result(change_directory(AT_FDC
 
 REPLACES int fchdir(int directory) { return int_result(change_directory(directory, ".")); }
 
-/* With `out` NULL, it allocates the result. */
+/* With `out` nullptr, it allocates the result. */
 static char *absolute_text(const struct path *path, char *out, size_t size) {
     if (size < path->length + 2) return null_result(-ERANGE);
-    if (out == NULL) out = malloc(size);
-    if (out == NULL) return null_result(-ENOMEM);
+    if (out == nullptr) out = malloc(size);
+    if (out == nullptr) return null_result(-ENOMEM);
     out[0] = '/';
     memcpy(out + 1, path->text, path->length);
     out[path->length + 1] = '\0';
@@ -208,13 +208,13 @@ static char *absolute_text(const struct path *path, char *out, size_t size) {
 }
 
 REPLACES char *getcwd(char *out, size_t size) {
-    if (out != NULL && size == 0) return null_result(-EINVAL);
+    if (out != nullptr && size == 0) return null_result(-EINVAL);
     if (working_directory.is_removed) return null_result(-ENOENT);
     const struct path *path = &working_directory.path;
     return absolute_text(path, out, size > 0 ? size : path->length + 2);
 }
 
-REPLACES char *get_current_dir_name(void) { return realpath(".", NULL); }
+REPLACES char *get_current_dir_name(void) { return realpath(".", nullptr); }
 
 REPLACES char *realpath(const char *name, char *out) {
     struct path path;
@@ -224,7 +224,7 @@ REPLACES char *realpath(const char *name, char *out) {
     return error < 0 ? null_result(error) : absolute_text(&path, out, path.length + 2);
 }
 
-REPLACES char *canonicalize_file_name(const char *name) { return realpath(name, NULL); }
+REPLACES char *canonicalize_file_name(const char *name) { return realpath(name, nullptr); }
 
 REPLACES_UNDECLARED(char *, __getcwd_chk, (char *out, size_t size, size_t room)) {
     require_room(size, room, "getcwd() is given a size beyond its buffer");

@@ -42,9 +42,9 @@ struct anchor {
     bool is_removed;
     struct anchor *next;
 };
-struct anchor *anchor_new(const struct path *); /* NULL: out of memory. */
+struct anchor *anchor_new(const struct path *); /* nullptr: out of memory. */
 void anchor_free(struct anchor *);
-/* To be called after a rename, or with `target` NULL after a removal. */
+/* To be called after a rename, or with `target` nullptr after a removal. */
 void anchors_follow(const struct path *source, const struct path *target);
 
 #endif

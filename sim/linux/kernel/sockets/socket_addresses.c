@@ -67,7 +67,7 @@ void address_bind_any(struct socket *s) {
     const uint32_t end = network_place.process == 0 ? SECOND_PORTS : PORTS_END;
     while (s->local.port == 0) {
         const struct endpoint next = {.port = first + count++ % (end - first)};
-        if (socket_bound_to(s->type, next) == NULL) s->local.port = next.port;
+        if (socket_bound_to(s->type, next) == nullptr) s->local.port = next.port;
     }
 }
 
@@ -96,7 +96,7 @@ void address_occupy(const struct socket *listener) {
         listener->options.reuses_port)
         return;
     mkdir(mark_of(listener->local.port), ACCESSPERMS);
-    utimensat(AT_FDCWD, mark_of(listener->local.port), NULL, 0);
+    utimensat(AT_FDCWD, mark_of(listener->local.port), nullptr, 0);
 }
 
 /* It ends with the faults, because a minute of waiting would look like a stall. */
@@ -104,7 +104,7 @@ static bool is_in_time_wait(const struct socket *s, uint32_t port) {
     struct stat mark;
     if (!network_place.settings.has_linux_timers || kernel_host->have_faults_ended) return false;
     return s->type == SOCK_STREAM && stat(mark_of(port), &mark) == 0 &&
-           time(NULL) < mark.st_mtime + TIME_WAIT_S;
+           time(nullptr) < mark.st_mtime + TIME_WAIT_S;
 }
 
 int address_bind(struct socket *s, const struct sockaddr *given, socklen_t size) {
@@ -115,8 +115,8 @@ int address_bind(struct socket *s, const struct sockaddr *given, socklen_t size)
     if (error < 0) return error;
     if (wanted.address != 0 && address_node(wanted.address) != network_place.node)
         return -EADDRNOTAVAIL;
-    const struct socket *rival = wanted.port != 0 ? socket_bound_to(s->type, wanted) : NULL;
-    if (rival != NULL && !(rival->options.reuses_port && s->options.reuses_port))
+    const struct socket *rival = wanted.port != 0 ? socket_bound_to(s->type, wanted) : nullptr;
+    if (rival != nullptr && !(rival->options.reuses_port && s->options.reuses_port))
         return -EADDRINUSE;
     if (is_in_time_wait(s, wanted.port)) return -EADDRINUSE;
     if (path.length > 0) error = create_file(&path);
@@ -129,7 +129,7 @@ int address_bind(struct socket *s, const struct sockaddr *given, socklen_t size)
 
 /* Connections from other processes go to process 0 first. */
 static uint32_t process_of(int type, struct endpoint target) {
-    if (address_node(target.address) == network_place.node && socket_bound_to(type, target) != NULL)
+    if (address_node(target.address) == network_place.node && socket_bound_to(type, target) != nullptr)
         return network_place.process;
     return network_place.process_count > 1 && type == SOCK_DGRAM && target.port >= SECOND_PORTS &&
            target.port < PORTS_END;
@@ -167,7 +167,7 @@ void address_report(const struct socket *s, struct endpoint at, struct sockaddr 
                                          .sin_addr = {htonl(at.address)}};
     const struct sockaddr_nl netlink = {.nl_family = AF_NETLINK};
     const uint32_t named_port = s->local.port & UNIX_PORT_FLAG ? s->local.port : s->peer.port;
-    if (out == NULL) return;
+    if (out == nullptr) return;
     if (s->family == AF_INET) report(&internet, sizeof internet, out, size);
     else if (s->family == AF_NETLINK) report(&netlink, sizeof netlink, out, size);
     else if (at.port == named_port && s->name_size > 0) report(&s->name, s->name_size, out, size);

@@ -13,7 +13,7 @@
 
 static struct socket *first_unaccepted(const struct socket *listener) {
     struct socket *s = sockets;
-    while (s != NULL && (s->listener != listener ||
+    while (s != nullptr && (s->listener != listener ||
                          (s->stream.is_half_open && listener->phase == SOCKET_LISTENING)))
         s = s->next;
     return s;
@@ -28,7 +28,7 @@ static uint32_t events_of(const struct description *d) {
     if (s->type == SOCK_DGRAM && s->phase != SOCKET_PAIRED) return events | READY_OUT;
     switch (s->phase) {
     case SOCKET_FRESH: return READY_OUT | POLLHUP;
-    case SOCKET_LISTENING: return first_unaccepted(s) != NULL ? READY_IN : 0;
+    case SOCKET_LISTENING: return first_unaccepted(s) != nullptr ? READY_IN : 0;
     case SOCKET_DIALING: return 0;
     case SOCKET_OPEN: return events | (stream_has_room(s) || s->is_output_shut ? READY_OUT : 0U);
     case SOCKET_PAIRED:
@@ -41,24 +41,24 @@ static uint32_t events_of(const struct description *d) {
 static uint32_t pipe_events(const struct description *d) {
     const struct socket *s = socket_of(d), *other = s->pair.other;
     if (description_is_readable(d))
-        return (s->input.size > 0 ? READY_IN : 0U) | (other == NULL ? POLLHUP : 0U);
-    return (pair_has_room(other) ? READY_OUT : 0U) | (other == NULL ? POLLERR : 0U);
+        return (s->input.size > 0 ? READY_IN : 0U) | (other == nullptr ? POLLHUP : 0U);
+    return (pair_has_room(other) ? READY_OUT : 0U) | (other == nullptr ? POLLERR : 0U);
 }
 
 static void stop_listening(struct socket *listener) {
     listener->phase = SOCKET_FRESH;
-    for (struct socket *s; (s = first_unaccepted(listener)) != NULL;) {
-        s->listener = NULL;
+    for (struct socket *s; (s = first_unaccepted(listener)) != nullptr;) {
+        s->listener = nullptr;
         stream_abort(s);
     }
 }
 
 static void close_socket(const struct description *d) {
     struct socket *s = socket_of(d);
-    if (s == NULL) return; /* It got no descriptor. */
-    s->description = NULL;
+    if (s == nullptr) return; /* It got no descriptor. */
+    s->description = nullptr;
     if (s->phase == SOCKET_LISTENING) stop_listening(s);
-    if (s->pair.other != NULL) pair_separate(s);
+    if (s->pair.other != nullptr) pair_separate(s);
     if (stream_is_active(s)) stream_close(s);
     else socket_free(s);
     network_flush();
@@ -70,7 +70,7 @@ static const struct waitable pipe_type = {S_IFIFO | 0600, socket_read,  socket_w
                                           pipe_events,    close_socket, socket_readable_size};
 
 struct socket *socket_of(const struct description *d) {
-    if (d == NULL || (d->waitable != &socket_type && d->waitable != &pipe_type)) return NULL;
+    if (d == nullptr || (d->waitable != &socket_type && d->waitable != &pipe_type)) return nullptr;
     return *(struct socket **)d->state;
 }
 
@@ -78,7 +78,7 @@ static int give_descriptor(struct socket *s, int flags) {
     const struct waitable *type = socket_is_pipe(s) ? &pipe_type : &socket_type;
     const int descriptor = readiness_open(type, sizeof(struct socket *), flags);
     if (descriptor < 0) return descriptor;
-    s->listener = NULL;
+    s->listener = nullptr;
     s->description = description_of(descriptor);
     *(struct socket **)s->description->state = s;
     return descriptor;
@@ -107,13 +107,13 @@ REPLACES int socket(int family, int type, int protocol) {
 
 struct socket *socket_find(int descriptor) {
     const struct description *d = description_of(descriptor);
-    if (readiness_state(d, &socket_type) != NULL) return socket_of(d);
-    return null_result(d == NULL ? -EBADF : -ENOTSOCK);
+    if (readiness_state(d, &socket_type) != nullptr) return socket_of(d);
+    return null_result(d == nullptr ? -EBADF : -ENOTSOCK);
 }
 
 static struct socket *find_unpaired(int descriptor, const char *call) {
     struct socket *s = socket_find(descriptor);
-    if (s != NULL && s->phase == SOCKET_PAIRED)
+    if (s != nullptr && s->phase == SOCKET_PAIRED)
         kernel_unsupported(call, "the sockets of socketpair() have no addresses");
     return s;
 }
@@ -122,17 +122,17 @@ static struct socket *find_unpaired(int descriptor, const char *call) {
 
 REPLACES int bind(int descriptor, __CONST_SOCKADDR_ARG address, socklen_t size) {
     struct socket *s = find_unpaired(descriptor, "bind");
-    return s != NULL ? int_result(address_bind(s, ADDRESS_OF(address), size)) : -1;
+    return s != nullptr ? int_result(address_bind(s, ADDRESS_OF(address), size)) : -1;
 }
 
 REPLACES int listen(int descriptor, int backlog) {
     (void)backlog;
     struct socket *s = find_unpaired(descriptor, "listen");
-    if (s == NULL) return -1;
+    if (s == nullptr) return -1;
     if (s->type != SOCK_STREAM) return int_result(-EOPNOTSUPP);
     if (s->phase != SOCKET_FRESH) return int_result(s->phase == SOCKET_LISTENING ? 0 : -EINVAL);
     address_bind_any(s);
-    if (socket_bound_to(SOCK_STREAM, s->local) != NULL && !s->options.reuses_port)
+    if (socket_bound_to(SOCK_STREAM, s->local) != nullptr && !s->options.reuses_port)
         return int_result(-EADDRINUSE);
     s->phase = SOCKET_LISTENING;
     return 0;
@@ -141,12 +141,12 @@ REPLACES int listen(int descriptor, int backlog) {
 static long try_accept(void *argument) {
     const struct socket *listener = argument;
     if (listener->phase != SOCKET_LISTENING) return -EINVAL;
-    return first_unaccepted(listener) != NULL ? 0 : -EAGAIN;
+    return first_unaccepted(listener) != nullptr ? 0 : -EAGAIN;
 }
 
 REPLACES int accept4(int descriptor, __SOCKADDR_ARG address, socklen_t *size, int flags) {
     struct socket *listener = find_unpaired(descriptor, "accept");
-    if (listener == NULL) return -1;
+    if (listener == nullptr) return -1;
     if (flags & ~(SOCK_CLOEXEC | SOCK_NONBLOCK)) return int_result(-EINVAL);
     description_hold(listener->description);
     long result = readiness_await(try_accept, listener,
@@ -188,7 +188,7 @@ static long dial(struct socket *s) {
 REPLACES int connect(int descriptor, __CONST_SOCKADDR_ARG address, socklen_t size) {
     struct socket *s = find_unpaired(descriptor, "connect");
     struct segment route;
-    if (s == NULL) return -1;
+    if (s == nullptr) return -1;
     if (s->family == AF_NETLINK) return 0;
     if (s->phase == SOCKET_DIALING) return int_result(-EALREADY);
     if (s->phase == SOCKET_ENDED) return int_result(try_connect(s));
@@ -208,7 +208,7 @@ static bool has_peer(const struct socket *s) {
 
 REPLACES int shutdown(int descriptor, int how) {
     struct socket *s = socket_find(descriptor);
-    if (s == NULL) return -1;
+    if (s == nullptr) return -1;
     if (how != SHUT_RD && how != SHUT_WR && how != SHUT_RDWR) return int_result(-EINVAL);
     const bool is_input = how != SHUT_WR, is_output = how != SHUT_RD;
     const bool is_connected = has_peer(s) || s->phase == SOCKET_LISTENING;
@@ -227,14 +227,14 @@ REPLACES int shutdown(int descriptor, int how) {
 
 REPLACES int getsockname(int descriptor, __SOCKADDR_ARG address, socklen_t *size) {
     const struct socket *s = socket_find(descriptor);
-    if (s == NULL) return -1;
+    if (s == nullptr) return -1;
     address_report(s, s->local, ADDRESS_OF(address), size);
     return 0;
 }
 
 REPLACES int getpeername(int descriptor, __SOCKADDR_ARG address, socklen_t *size) {
     const struct socket *s = socket_find(descriptor);
-    if (s == NULL) return -1;
+    if (s == nullptr) return -1;
     if (!has_peer(s)) return int_result(-ENOTCONN);
     address_report(s, s->peer, ADDRESS_OF(address), size);
     return 0;

@@ -9,7 +9,7 @@ long datagram_write(struct socket *s, const struct msghdr *header, const char *b
     if (size > DATAGRAM_MAX) return -EMSGSIZE;
     if (s->error != 0) return -socket_take_error(s);
     if (s->is_output_shut) return -EPIPE;
-    if (header->msg_name != NULL && header->msg_namelen > 0) {
+    if (header->msg_name != nullptr && header->msg_namelen > 0) {
         const int error = address_route(s, header->msg_name, header->msg_namelen, &segment);
         if (error < 0) return error;
     } else if (s->phase != SOCKET_OPEN) {
@@ -22,7 +22,7 @@ long datagram_write(struct socket *s, const struct msghdr *header, const char *b
 /* A reset stands for ICMP's "port unreachable", which only a connected socket reports. */
 void datagram_receive(const struct segment *g, const char *bytes, size_t size) {
     struct socket *s = socket_bound_to(SOCK_DGRAM, g->target);
-    const bool is_connected = s != NULL && s->phase == SOCKET_OPEN;
+    const bool is_connected = s != nullptr && s->phase == SOCKET_OPEN;
     socket_note_dial(g->source, g->kind == SEGMENT_RESET ? ECONNREFUSED : 0);
     if (is_connected && (s->peer.address != g->source.address || s->peer.port != g->source.port))
         return;
@@ -30,11 +30,11 @@ void datagram_receive(const struct segment *g, const char *bytes, size_t size) {
         if (!is_connected) return;
         s->error = ECONNREFUSED;
         socket_announce(s, POLLERR);
-    } else if (s != NULL) {
+    } else if (s != nullptr) {
         if (s->input.size <= DATAGRAMS_CAPACITY) socket_deliver(s, g->source, bytes, size);
     } else {
         const struct segment reset = {
             .kind = SEGMENT_RESET, .source = g->target, .target = g->source};
-        network_send(reset, NULL, 0);
+        network_send(reset, nullptr, 0);
     }
 }

@@ -56,7 +56,7 @@ void network_send(struct segment segment, const void *bytes, size_t size) {
     char label[80 + TEXT_SHOWN_MAX];
     if (kernel_is_tracing) describe(&segment, bytes, size, label, sizeof label);
     kernel_host->send(kernel_host, node, queue_front(&packet), packet.size,
-                      kernel_is_tracing ? label : NULL, NULL);
+                      kernel_is_tracing ? label : nullptr, nullptr);
 }
 
 static void deliver(const char *packet, size_t size) {
@@ -89,7 +89,7 @@ bool network_receive(const void *bytes, size_t size) {
 }
 
 void network_apply_fault(const struct host_tcp_fault *fault) {
-    for (struct socket *s = sockets, *next; s != NULL; s = next) {
+    for (struct socket *s = sockets, *next; s != nullptr; s = next) {
         next = s->next;
         if (stream_is_active(s) && address_node(s->peer.address) == fault->peer)
             stream_apply_fault(s, fault);

@@ -32,7 +32,7 @@ static const struct stored_option *find_stored(int level, int option) {
     for (size_t i = 0; i < sizeof stored_options / sizeof stored_options[0]; i++)
         if (stored_options[i].level == level && stored_options[i].option == option)
             return &stored_options[i];
-    return NULL;
+    return nullptr;
 }
 
 static int computed_option(struct socket *s, int option) {
@@ -69,11 +69,11 @@ static int report_connection(const struct socket *s, void *out, socklen_t *size)
 
 REPLACES int getsockopt(int descriptor, int level, int option, void *out, socklen_t *size) {
     struct socket *s = socket_find(descriptor);
-    if (s == NULL) return -1;
+    if (s == nullptr) return -1;
     if (s->family == AF_UNIX && level != SOL_SOCKET) return int_result(-EOPNOTSUPP);
     const struct stored_option *stored = find_stored(level, option);
     const struct ucred peer = {getpid(), getuid(), getgid()};
-    if (stored != NULL)
+    if (stored != nullptr)
         return report((char *)&s->options + stored->offset, stored->size, out, size);
     if (level == SOL_SOCKET && option == SO_PEERCRED) return report(&peer, sizeof peer, out, size);
     if (level == IPPROTO_TCP && option == TCP_INFO) return report_connection(s, out, size);
@@ -85,11 +85,11 @@ static bool is_valid(struct timeval timeout) { return (uint64_t)timeout.tv_usec 
 
 REPLACES int setsockopt(int descriptor, int level, int option, const void *value, socklen_t size) {
     struct socket *s = socket_find(descriptor);
-    if (s == NULL) return -1;
+    if (s == nullptr) return -1;
     if (s->family == AF_UNIX && level != SOL_SOCKET) return int_result(-EOPNOTSUPP);
     const struct stored_option *stored = find_stored(level, option);
     struct socket_options o = s->options;
-    if (stored == NULL) return 0;
+    if (stored == nullptr) return 0;
     if (size < stored->size) return int_result(-EINVAL);
     memcpy((char *)&o + stored->offset, value, stored->size);
     if (o.idle_s < 1 || o.probe_interval_s < 1 || o.probe_count < 1) return int_result(-EINVAL);

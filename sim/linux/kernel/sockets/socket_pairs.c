@@ -48,14 +48,14 @@ REPLACES int pipe2(int descriptors[2], int flags) {
 REPLACES int pipe(int descriptors[2]) { return pipe2(descriptors, 0); }
 
 int socket_control_pipe(struct socket *s, int command, int size) {
-    if (s == NULL || !socket_is_pipe(s)) return -EBADF;
+    if (s == nullptr || !socket_is_pipe(s)) return -EBADF;
     if (command == F_GETPIPE_SZ) return (int)s->pair.capacity;
     if (size < 0 || size > PIPE_CAPACITY_MAX) return size < 0 ? -EINVAL : -EPERM;
     size_t capacity = PIPE_BUF;
     while (capacity < (size_t)size) capacity *= 2;
     if (capacity < socket_readable_size(s->description)) return -EBUSY;
     s->pair.capacity = capacity;
-    if (s->pair.other == NULL) return (int)capacity;
+    if (s->pair.other == nullptr) return (int)capacity;
     s->pair.other->pair.capacity = capacity;
     socket_announce(description_is_writable(s->description) ? s : s->pair.other, READY_OUT);
     return (int)capacity;
@@ -65,7 +65,7 @@ int socket_control_pipe(struct socket *s, int command, int size) {
 
 /* Linux calls a socket writable only while most of its buffer is free. */
 bool pair_has_room(const struct socket *reader) {
-    if (reader == NULL) return true;
+    if (reader == nullptr) return true;
     if (socket_is_pipe(reader)) return reader->pair.unread + PIPE_BUF <= reader->pair.capacity;
     return reader->pair.unread <= reader->pair.capacity / 4;
 }
@@ -74,7 +74,7 @@ long pair_write(struct socket *s, const char *bytes, size_t wanted) {
     struct socket *reader = s->pair.other;
     const bool is_stream = s->type == SOCK_STREAM;
     if (s->is_output_shut) return -EPIPE;
-    if (reader == NULL) return -ECONNREFUSED; /* Only a datagram socket is not shut by then. */
+    if (reader == nullptr) return -ECONNREFUSED; /* Only a datagram socket is not shut by then. */
     if (reader->is_input_shut) return -EPIPE;
     if (!is_stream && wanted > reader->pair.capacity) return -EMSGSIZE;
     if (is_stream && wanted == 0) return 0;
@@ -91,7 +91,7 @@ void pair_consume(struct socket *s, size_t size) {
     assert(size <= s->pair.unread);
     s->pair.unread -= size;
     const bool is_edge = pair_has_room(s) && (!had_room || !socket_is_pipe(s));
-    if (s->pair.other != NULL) socket_announce(s->pair.other, is_edge ? READY_OUT : 0);
+    if (s->pair.other != nullptr) socket_announce(s->pair.other, is_edge ? READY_OUT : 0);
 }
 
 /* ---- the end of a pair ---- */
@@ -99,7 +99,7 @@ void pair_consume(struct socket *s, size_t size) {
 /* A datagram socket has no connection, so the other end notices nothing until it sends. */
 void pair_shut_other_end(const struct socket *s, bool is_input, bool is_output) {
     struct socket *other = s->pair.other;
-    if (other == NULL || s->type == SOCK_DGRAM) return;
+    if (other == nullptr || s->type == SOCK_DGRAM) return;
     other->is_input_shut |= is_output;
     other->is_output_shut |= is_input;
     socket_announce(other, UINT32_MAX);
@@ -107,7 +107,7 @@ void pair_shut_other_end(const struct socket *s, bool is_input, bool is_output) 
 
 void pair_separate(const struct socket *s) {
     struct socket *other = s->pair.other;
-    other->pair.other = NULL;
+    other->pair.other = nullptr;
     if (s->type == SOCK_DGRAM) socket_announce(other, READY_OUT);
     else if (!socket_is_pipe(s) && s->input.size > 0) other->error = ECONNRESET;
     pair_shut_other_end(s, true, true);

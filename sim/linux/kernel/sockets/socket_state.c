@@ -8,7 +8,7 @@ struct socket *sockets;
 
 static void *allocate(size_t size) {
     void *memory = kernel_hooks.try_allocate(size);
-    if (memory == NULL) kernel_panic(KERNEL_FULL_HEAP, kernel_hooks.full_heap);
+    if (memory == nullptr) kernel_panic(KERNEL_FULL_HEAP, kernel_hooks.full_heap);
     return memory;
 }
 
@@ -16,7 +16,7 @@ struct socket *socket_new(int family, int type) {
     static const struct socket_options linux_defaults = {
         .idle_s = 7200, .probe_interval_s = 75, .probe_count = 9};
     struct socket **end = &sockets;
-    while (*end != NULL) end = &(*end)->next;
+    while (*end != nullptr) end = &(*end)->next;
     *end = allocate(sizeof **end);
     **end = (struct socket){.family = family,
                             .type = type,
@@ -26,7 +26,7 @@ struct socket *socket_new(int family, int type) {
 }
 
 void socket_free(struct socket *s) {
-    assert(s->description == NULL);
+    assert(s->description == nullptr);
     struct socket **link = &sockets;
     while (*link != s) link = &(*link)->next;
     *link = s->next;
@@ -36,23 +36,23 @@ void socket_free(struct socket *s) {
 }
 
 struct socket *socket_bound_to(int type, struct endpoint target) {
-    for (struct socket *s = sockets; s != NULL; s = s->next) {
+    for (struct socket *s = sockets; s != nullptr; s = s->next) {
         if (s->type != type || s->local.port != target.port) continue;
         if (type == SOCK_STREAM && s->phase != SOCKET_LISTENING) continue;
         if (s->local.address == 0 || target.address == 0 || s->local.address == target.address)
             return s;
     }
-    return NULL;
+    return nullptr;
 }
 
 void socket_announce(const struct socket *s, uint32_t events) {
-    if (s->description != NULL) readiness_announce(s->description, events);
+    if (s->description != nullptr) readiness_announce(s->description, events);
 }
 
 uint32_t sockets_count_open(void) {
     uint32_t count = 0;
-    for (const struct socket *s = sockets; s != NULL; s = s->next)
-        count += s->description != NULL && !socket_is_pipe(s);
+    for (const struct socket *s = sockets; s != nullptr; s = s->next)
+        count += s->description != nullptr && !socket_is_pipe(s);
     return count;
 }
 

@@ -75,7 +75,7 @@ struct socket {
     int error; /* It is reported once. */
     struct stream stream;
     struct pair {
-        struct socket *other; /* NULL after it has been closed. */
+        struct socket *other; /* nullptr after it has been closed. */
         size_t unread, capacity;
     } pair;
     struct socket_options options;
@@ -89,7 +89,7 @@ extern struct socket *sockets; /* The oldest comes first. */
 struct socket *socket_new(int family, int type);
 void socket_free(struct socket *);
 uint32_t sockets_count_open(void); /* Those that the program has yet to close, without pipes. */
-/* Returns the listener or datagram socket that gets what is sent to `target`, or NULL. */
+/* Returns the listener or datagram socket that gets what is sent to `target`, or nullptr. */
 struct socket *socket_bound_to(int type, struct endpoint target);
 void socket_announce(const struct socket *, uint32_t events);
 int socket_take_error(struct socket *);
@@ -110,7 +110,7 @@ static inline char *queue_front(const struct byte_queue *q) { return q->memory +
 /* ---- socket_calls.c ---- */
 
 int socket_open(int family, int type, int flags); /* `flags` are those of open(). */
-struct socket *socket_find(int descriptor);       /* Sets errno if the result is NULL. */
+struct socket *socket_find(int descriptor);       /* Sets errno if the result is nullptr. */
 
 /* ---- socket_transfers.c ---- */
 
@@ -129,7 +129,7 @@ void address_occupy(const struct socket *listener);
 void address_bind_any(struct socket *); /* Gives it a port unless it has one. */
 /* Finds both ends of what the socket sends to that address. */
 int address_route(struct socket *, const struct sockaddr *, socklen_t size, struct segment *out);
-/* Writes an address as getsockname() does. `out` may be NULL. */
+/* Writes an address as getsockname() does. `out` may be nullptr. */
 void address_report(const struct socket *, struct endpoint, struct sockaddr *out, socklen_t *size);
 
 /* ---- socket_network.c ---- */

@@ -24,7 +24,7 @@ bool stream_is_active(const struct socket *s) {
     return s->type == SOCK_STREAM && (s->phase == SOCKET_DIALING || s->phase == SOCKET_OPEN);
 }
 static bool is_orphan(const struct socket *s) {
-    return s->description == NULL && s->listener == NULL;
+    return s->description == nullptr && s->listener == nullptr;
 }
 static bool is_acknowledged(const struct socket *s) {
     return is_local(s) || s->stream.acknowledged == s->stream.written + s->is_output_shut;
@@ -78,7 +78,7 @@ static void transmit(struct socket *s, enum segment_kind kind, uint64_t position
 }
 
 static void transmit_control(struct socket *s, enum segment_kind kind) {
-    transmit(s, kind, s->stream.written, NULL, 0);
+    transmit(s, kind, s->stream.written, nullptr, 0);
 }
 
 static void transmit_data(struct socket *s, uint64_t position, const char *bytes, size_t size) {
@@ -127,7 +127,7 @@ static void count_towards_silence(struct socket *s) {
     if (t->planned_silence.nth == 0 || now_us() > t->planned_silence.expiry_us) return;
     if (t->planned_silence.nth == 1) t->silent_until_us = t->planned_silence.until_us;
     t->planned_silence.nth = 0;
-    for (struct socket *other = sockets; other != NULL; other = other->next)
+    for (struct socket *other = sockets; other != nullptr; other = other->next)
         if (other->peer.address == s->peer.address && other->stream.planned_silence.nth > 0)
             other->stream.planned_silence.nth--;
 }
@@ -214,19 +214,19 @@ void stream_consume(struct socket *s, size_t size) {
 }
 
 static struct socket *find(const struct segment *g) {
-    for (struct socket *s = sockets; s != NULL; s = s->next) {
+    for (struct socket *s = sockets; s != nullptr; s = s->next) {
         const bool is_target = s->stream.token == g->target_token;
         if (s->phase == SOCKET_DIALING && is_target) return s;
         if (s->type == SOCK_STREAM && s->phase == SOCKET_OPEN &&
             s->stream.peer_token == g->source_token && (is_target || g->kind == SEGMENT_OPEN))
             return s;
     }
-    return NULL;
+    return nullptr;
 }
 
 static struct socket *admit(const struct segment *g) {
     const struct socket *listener = socket_bound_to(SOCK_STREAM, g->target);
-    if (listener == NULL) return NULL;
+    if (listener == nullptr) return nullptr;
     struct socket *s = socket_new(listener->family, SOCK_STREAM);
     s->phase = SOCKET_OPEN;
     s->listener = listener;
@@ -246,7 +246,7 @@ static struct socket *admit(const struct segment *g) {
 static bool pass_on(struct segment g) {
     if (g.kind != SEGMENT_OPEN || g.target.port > UINT16_MAX) return false;
     if (++g.target.process == network_place.process_count) return false;
-    network_send(g, NULL, 0);
+    network_send(g, nullptr, 0);
     return true;
 }
 
@@ -259,7 +259,7 @@ static void reject(const struct segment *g) {
                                   .target = g->source,
                                   .source_token = g->target_token,
                                   .target_token = g->source_token},
-                 NULL, 0);
+                 nullptr, 0);
 }
 
 /* A sender without room keeps asking, because the news of more room may be lost. */
@@ -309,15 +309,15 @@ static void continue_handshake(struct socket *s, const struct segment *g) {
 }
 
 void network_acknowledge(void) {
-    for (struct socket *s = sockets; s != NULL; s = s->next)
+    for (struct socket *s = sockets; s != nullptr; s = s->next)
         if (stream_is_active(s) && !is_local(s) && s->stream.acknowledge_us != 0)
             transmit_control(s, SEGMENT_ACK);
 }
 
 void stream_receive(const struct segment *g, const char *bytes, size_t size) {
     struct socket *s = find(g);
-    if (s == NULL && g->kind == SEGMENT_OPEN) s = admit(g);
-    if (s == NULL) {
+    if (s == nullptr && g->kind == SEGMENT_OPEN) s = admit(g);
+    if (s == nullptr) {
         if (!pass_on(*g)) reject(g);
         return;
     }
@@ -400,15 +400,15 @@ static void expire(struct socket *s) {
 
 static uint64_t first_deadline(void) {
     uint64_t first_us = DEADLINE_NEVER;
-    for (const struct socket *s = sockets; s != NULL; s = s->next)
+    for (const struct socket *s = sockets; s != nullptr; s = s->next)
         first_us = MIN(first_us, deadline_of(s));
     return first_us;
 }
 
-_Noreturn static void *run_timers(void *unused) {
+[[noreturn]] static void *run_timers(void *unused) {
     (void)unused;
     for (;;) {
-        for (struct socket *s = sockets, *next; s != NULL; s = next) {
+        for (struct socket *s = sockets, *next; s != nullptr; s = next) {
             next = s->next;
             if (deadline_of(s) <= now_us()) expire(s);
         }
@@ -417,10 +417,10 @@ _Noreturn static void *run_timers(void *unused) {
 }
 
 void network_review_timers(void) {
-    if (timer_thread != NULL) {
+    if (timer_thread != nullptr) {
         timer_thread->wait.deadline_us = first_deadline();
     } else if (first_deadline() != DEADLINE_NEVER) {
-        timer_thread = scheduler_spawn(run_timers, NULL, 0);
-        if (timer_thread != NULL) strcpy(timer_thread->name, "tcp");
+        timer_thread = scheduler_spawn(run_timers, nullptr, 0);
+        if (timer_thread != nullptr) strcpy(timer_thread->name, "tcp");
     }
 }

@@ -25,7 +25,7 @@ uint64_t socket_deadline(const struct socket *s, int flags, struct timeval timeo
 
 bool socket_has_timeout(const struct description *d, bool is_sending) {
     const struct socket *s = socket_of(d);
-    return s != NULL &&
+    return s != nullptr &&
            timerisset(is_sending ? &s->options.send_timeout : &s->options.receive_timeout);
 }
 
@@ -65,8 +65,8 @@ long socket_write(struct description *d, const void *bytes, size_t size) {
 
 REPLACES ssize_t sendmsg(int descriptor, const struct msghdr *header, int flags) {
     struct socket *s = socket_find(descriptor);
-    if (s == NULL) return -1;
-    if (s->phase == SOCKET_PAIRED && header->msg_name != NULL && header->msg_namelen > 0)
+    if (s == nullptr) return -1;
+    if (s->phase == SOCKET_PAIRED && header->msg_name != nullptr && header->msg_namelen > 0)
         kernel_unsupported("sendto", "the sockets of socketpair() have no addresses");
     if (header->msg_controllen > 0)
         kernel_unsupported("sendmsg", "control messages are not simulated");
@@ -91,7 +91,7 @@ REPLACES ssize_t sendto(int descriptor, const void *bytes, size_t size, int flag
 }
 
 REPLACES ssize_t send(int descriptor, const void *bytes, size_t size, int flags) {
-    return sendto(descriptor, bytes, size, flags, (__CONST_SOCKADDR_ARG){NULL}, 0);
+    return sendto(descriptor, bytes, size, flags, (__CONST_SOCKADDR_ARG){nullptr}, 0);
 }
 
 REPLACES int sendmmsg(int descriptor, struct mmsghdr *messages, unsigned count, int flags) {
@@ -130,7 +130,7 @@ static struct message next_message(const struct socket *s) {
 /* Both ends of a pipe report its bytes. */
 size_t socket_readable_size(const struct description *d) {
     const struct socket *s = socket_of(d);
-    if (!description_is_readable(s->description) && s->pair.other != NULL) s = s->pair.other;
+    if (!description_is_readable(s->description) && s->pair.other != nullptr) s = s->pair.other;
     return s->type == SOCK_SEQPACKET ? s->pair.unread : next_message(s).size;
 }
 
@@ -176,7 +176,7 @@ long socket_read(struct description *d, void *bytes, size_t size) {
 
 REPLACES ssize_t recvmsg(int descriptor, struct msghdr *header, int flags) {
     struct socket *s = socket_find(descriptor);
-    if (s == NULL) return -1;
+    if (s == nullptr) return -1;
     if (flags & MSG_OOB) return long_result(-EOPNOTSUPP);
     if (flags & MSG_ERRQUEUE) return long_result(-EAGAIN);
     char *buffer;
@@ -202,9 +202,9 @@ REPLACES ssize_t recvfrom(int descriptor, void *bytes, size_t size, int flags,
                           __SOCKADDR_ARG address, socklen_t *address_size) {
     struct iovec part = {bytes, size};
     struct msghdr header = {.msg_name = ADDRESS_OF(address), .msg_iov = &part, .msg_iovlen = 1};
-    if (header.msg_name != NULL) header.msg_namelen = *address_size;
+    if (header.msg_name != nullptr) header.msg_namelen = *address_size;
     const ssize_t result = recvmsg(descriptor, &header, flags);
-    if (result >= 0 && header.msg_name != NULL) *address_size = header.msg_namelen;
+    if (result >= 0 && header.msg_name != nullptr) *address_size = header.msg_namelen;
     return result;
 }
 

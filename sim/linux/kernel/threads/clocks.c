@@ -24,12 +24,12 @@ static int fail(int error) {
 }
 
 static uint64_t now_us(clockid_t clock) {
-    if (kernel_host == NULL) return 0;
+    if (kernel_host == nullptr) return 0;
     return is_wall(clock) ? kernel_host->wall_us : kernel_host->now_us;
 }
 
 static uint64_t read_us(clockid_t clock) {
-    if (kernel_host == NULL) CALL_HOOK(note_early_clock, ());
+    if (kernel_host == nullptr) CALL_HOOK(note_early_clock, ());
     scheduler_poll_clock();
     return now_us(clock);
 }
@@ -43,22 +43,22 @@ REPLACES int clock_gettime(clockid_t clock, struct timespec *out) {
 
 REPLACES int clock_getres(clockid_t clock, struct timespec *out) {
     if (!exists(clock)) return fail(EINVAL);
-    if (out != NULL) *out = (struct timespec){.tv_nsec = 1000};
+    if (out != nullptr) *out = (struct timespec){.tv_nsec = 1000};
     return 0;
 }
 
-/* <sys/time.h> is not included, because it promises that `out` is not NULL. */
+/* <sys/time.h> is not included, because it promises that `out` is not nullptr. */
 REPLACES int gettimeofday(struct timeval *out, int zone[2]);
 REPLACES int gettimeofday(struct timeval *out, int zone[2]) {
     const uint64_t us = read_us(CLOCK_REALTIME);
-    if (out != NULL) *out = (struct timeval){(time_t)(us / MILLION), (suseconds_t)(us % MILLION)};
-    if (zone != NULL) zone[0] = zone[1] = 0;
+    if (out != nullptr) *out = (struct timeval){(time_t)(us / MILLION), (suseconds_t)(us % MILLION)};
+    if (zone != nullptr) zone[0] = zone[1] = 0;
     return 0;
 }
 
 REPLACES time_t time(time_t *out) {
     const time_t seconds = (time_t)(read_us(CLOCK_REALTIME) / MILLION);
-    if (out != NULL) *out = seconds;
+    if (out != nullptr) *out = seconds;
     return seconds;
 }
 
@@ -82,20 +82,20 @@ static uint64_t microseconds(const struct timespec *time) {
 
 bool clocks_is_valid_timeout(clockid_t clock, const struct timespec *time) {
     return (clock == CLOCK_REALTIME || clock == CLOCK_MONOTONIC) &&
-           (time == NULL || (time->tv_nsec >= 0 && time->tv_nsec < 1000L * MILLION));
+           (time == nullptr || (time->tv_nsec >= 0 && time->tv_nsec < 1000L * MILLION));
 }
 
 bool clocks_is_valid_time(const struct timespec *time) {
-    return time == NULL || (time->tv_sec >= 0 && clocks_is_valid_timeout(CLOCK_MONOTONIC, time));
+    return time == nullptr || (time->tv_sec >= 0 && clocks_is_valid_timeout(CLOCK_MONOTONIC, time));
 }
 
 uint64_t clocks_deadline_at(clockid_t clock, const struct timespec *time) {
-    if (time == NULL) return DEADLINE_NEVER;
+    if (time == nullptr) return DEADLINE_NEVER;
     return microseconds(time) + (is_wall(clock) ? DEADLINE_ON_WALL : 0);
 }
 
 uint64_t clocks_deadline_after(const struct timespec *duration) {
-    return duration != NULL ? now_us(CLOCK_MONOTONIC) + microseconds(duration) : DEADLINE_NEVER;
+    return duration != nullptr ? now_us(CLOCK_MONOTONIC) + microseconds(duration) : DEADLINE_NEVER;
 }
 
 bool clocks_has_passed(uint64_t deadline_us) {
@@ -121,7 +121,7 @@ REPLACES int clock_nanosleep(clockid_t clock, int flags, const struct timespec *
     if (clock == CLOCK_MONOTONIC_RAW || clock == CLOCK_REALTIME_COARSE ||
         clock == CLOCK_MONOTONIC_COARSE)
         return ENOTSUP;
-    if (time == NULL) return EFAULT;
+    if (time == nullptr) return EFAULT;
     if (!clocks_is_valid_time(time)) return EINVAL;
     sleep_until(flags & TIMER_ABSTIME ? clocks_deadline_at(clock, time)
                                       : clocks_deadline_after(time));

@@ -11,7 +11,7 @@ static long futex_wait(const uint32_t *word, uint32_t expected, uint64_t deadlin
     scheduler_preemption_point();
     if (*word != expected) return -EAGAIN;
     if (scheduler_current->is_interrupted) return 0;
-    return clocks_wait((struct wait){WAIT_FUTEX, word, deadline_us, NULL}) ? 0 : -ETIMEDOUT;
+    return clocks_wait((struct wait){WAIT_FUTEX, word, deadline_us, nullptr}) ? 0 : -ETIMEDOUT;
 }
 
 /* Linux wakes one thread before it looks at the count. */

@@ -68,7 +68,7 @@ uint64_t scheduler_progress(void) { return switch_count << 32 | event.operations
 
 bool scheduler_is_in_host(void) { return is_in_host; }
 bool scheduler_has_failed(void) {
-    return kernel_hooks.has_failed != NULL && kernel_hooks.has_failed();
+    return kernel_hooks.has_failed != nullptr && kernel_hooks.has_failed();
 }
 
 void scheduler_enter_host(void) {
@@ -84,7 +84,7 @@ void scheduler_leave_host(void) {
 /* ---- queues ---- */
 
 static void enqueue(struct queue *queue, struct thread *thread) {
-    thread->next_in_queue = NULL;
+    thread->next_in_queue = nullptr;
     *queue->end = thread;
     queue->end = &thread->next_in_queue;
     queue->count++;
@@ -94,7 +94,7 @@ static struct thread *dequeue(struct queue *queue, struct thread **at) {
     struct thread *thread = *at;
     assert(queue->count > 0);
     *at = thread->next_in_queue;
-    if (*at == NULL) queue->end = at;
+    if (*at == nullptr) queue->end = at;
     queue->count--;
     return thread;
 }
@@ -115,7 +115,7 @@ static struct thread *take_ready(void) {
 
 int scheduler_wake(const void *object, int count) {
     int woken = 0;
-    for (struct thread **at = &waiting.first; *at != NULL && woken < count;) {
+    for (struct thread **at = &waiting.first; *at != nullptr && woken < count;) {
         if ((*at)->wait.object != object) {
             at = &(*at)->next_in_queue;
             continue;
@@ -131,13 +131,13 @@ void scheduler_interrupt(struct thread *thread) {
     thread->is_interrupted = true;
     if (reason != WAIT_SLEEP && reason != WAIT_FUTEX && reason != WAIT_DESCRIPTOR) return;
     struct thread **at = &waiting.first;
-    while (*at != NULL && *at != thread) at = &(*at)->next_in_queue;
-    if (*at != NULL) make_ready(dequeue(&waiting, at));
+    while (*at != nullptr && *at != thread) at = &(*at)->next_in_queue;
+    if (*at != nullptr) make_ready(dequeue(&waiting, at));
 }
 
 uint64_t scheduler_next_deadline(void) {
     uint64_t next = DEADLINE_NEVER;
-    for (const struct thread *t = waiting.first; t != NULL; t = t->next_in_queue) {
+    for (const struct thread *t = waiting.first; t != nullptr; t = t->next_in_queue) {
         const uint64_t due_us = scheduler_due_us(t->wait.deadline_us);
         if (due_us < next) next = due_us;
     }
@@ -145,7 +145,7 @@ uint64_t scheduler_next_deadline(void) {
 }
 
 void scheduler_wake_expired(void) {
-    for (struct thread **at = &waiting.first; *at != NULL;) {
+    for (struct thread **at = &waiting.first; *at != nullptr;) {
         if (scheduler_due_us((*at)->wait.deadline_us) > kernel_host->now_us) {
             at = &(*at)->next_in_queue;
             continue;
@@ -159,17 +159,17 @@ void scheduler_wake_expired(void) {
 
 static struct thread *refuse_thread(const char *kind, const char *message) {
     kernel_hooks.fail(kind, message, false);
-    return NULL;
+    return nullptr;
 }
 
 struct thread *scheduler_spawn(void *(*function)(void *), void *argument, size_t extra_size) {
     if (thread_count == THREADED_THREADS_MAX)
         return refuse_thread("too many threads", "the threads exceed raftsim's limit of 1024");
     struct thread *thread = kernel_hooks.try_allocate(sizeof *thread + extra_size);
-    if (thread == NULL) return refuse_thread(KERNEL_FULL_HEAP, kernel_hooks.full_heap);
+    if (thread == nullptr) return refuse_thread(KERNEL_FULL_HEAP, kernel_hooks.full_heap);
     *thread = (struct thread){
         .id = ++last_id, .function = function, .argument = argument, .older = newest};
-    *(newest != NULL ? &newest->newer : &scheduler_oldest) = thread;
+    *(newest != nullptr ? &newest->newer : &scheduler_oldest) = thread;
     newest = thread;
     has_had_several_threads |= ++thread_count > 1;
     make_ready(thread);
@@ -179,7 +179,7 @@ struct thread *scheduler_spawn(void *(*function)(void *), void *argument, size_t
 static void suspend(void) {
     struct thread *self = scheduler_current;
     fiber_switch(&self->context, outside.context);
-    while (visit.function != NULL) {
+    while (visit.function != nullptr) {
         visit.function(visit.argument);
         fiber_switch(&self->context, outside.context);
     }
@@ -214,8 +214,8 @@ static void give_stack(struct thread *thread, void (*main_function)(void)) {
 }
 
 static void remove_thread(struct thread *thread) {
-    *(thread->older != NULL ? &thread->older->newer : &scheduler_oldest) = thread->newer;
-    *(thread->newer != NULL ? &thread->newer->older : &newest) = thread->older;
+    *(thread->older != nullptr ? &thread->older->newer : &scheduler_oldest) = thread->newer;
+    *(thread->newer != nullptr ? &thread->newer->older : &newest) = thread->older;
     thread_count--;
     free_stacks[free_stack_count++] = (uint16_t)thread->stack_index;
     if (thread->is_detached) free(thread);
@@ -235,9 +235,9 @@ void scheduler_run(void) {
     run_count++;
     event.random = kernel_host->schedule.seed;
     event.points = event.operations = event.wakeable_waits = event.first_gap_max = 0;
-    while (ready.first != NULL && !scheduler_has_failed()) {
+    while (ready.first != nullptr && !scheduler_has_failed()) {
         struct thread *thread = take_ready();
-        if (thread->context == NULL) give_stack(thread, thread_main);
+        if (thread->context == nullptr) give_stack(thread, thread_main);
         thread->state = THREAD_RUNNING;
         resume(thread);
         if (thread->state == THREAD_DONE) remove_thread(thread);
@@ -274,7 +274,7 @@ void scheduler_observe(void *(*function)(void *), void *argument) {
 
 void scheduler_observe_patiently(void *(*function)(void *), bool may_wait) {
     observer_may_wait = may_wait;
-    scheduler_observe(function, NULL);
+    scheduler_observe(function, nullptr);
     observer_may_wait = false;
 }
 
@@ -297,12 +297,12 @@ void scheduler_visit(struct thread *thread, void (*function)(void *), void *argu
     visit.function = function;
     visit.argument = argument;
     resume(thread);
-    visit.function = NULL;
+    visit.function = nullptr;
 }
 
 void scheduler_abandon_visit(void) {
     void *abandoned;
-    if (visit.function != NULL) fiber_switch(&abandoned, outside.context);
+    if (visit.function != nullptr) fiber_switch(&abandoned, outside.context);
 }
 
 /* ---- waiting ---- */
@@ -326,22 +326,22 @@ static bool waits_without_timeout(const struct thread *thread) {
 }
 
 static bool depends_on_owner(const struct thread *thread) {
-    return waits_without_timeout(thread) && thread->wait.owner != NULL && *thread->wait.owner != 0;
+    return waits_without_timeout(thread) && thread->wait.owner != nullptr && *thread->wait.owner != 0;
 }
 
-/* NULL also if the owner has ended. */
+/* nullptr also if the owner has ended. */
 static struct thread *owner_of(const struct thread *thread) {
-    if (!depends_on_owner(thread)) return NULL;
-    for (struct thread *t = scheduler_oldest; t != NULL; t = t->newer)
+    if (!depends_on_owner(thread)) return nullptr;
+    for (struct thread *t = scheduler_oldest; t != nullptr; t = t->newer)
         if (t->id == *thread->wait.owner) return t;
-    return NULL;
+    return nullptr;
 }
 
 /* Any older cycle has already ended the process, so a chain of owners ends or returns to `self`. */
 static void check_deadlock(struct thread *self) {
     struct thread *t = owner_of(self);
-    while (t != NULL && t != self) t = owner_of(t);
-    if (t == NULL) return;
+    while (t != nullptr && t != self) t = owner_of(t);
+    if (t == nullptr) return;
     do {
         t->is_in_deadlock = true;
         t = owner_of(t);
@@ -354,7 +354,7 @@ static void check_deadlock(struct thread *self) {
 
 /* Returns the thread at the end of the chain of owners, which may be the thread itself. */
 static struct thread *last_owner(struct thread *thread) {
-    for (struct thread *owner; (owner = owner_of(thread)) != NULL;) thread = owner;
+    for (struct thread *owner; (owner = owner_of(thread)) != nullptr;) thread = owner;
     return thread;
 }
 
@@ -368,22 +368,22 @@ bool scheduler_is_nearly_full(void) {
  * scenario can let time pass without firing timers, and a thread that is overdue may still end the wait. */
 void scheduler_check_pile_up(uint64_t patience_us) {
     if (scheduler_has_failed() || scheduler_next_deadline() <= kernel_host->now_us) return;
-    struct thread *holder = NULL;
+    struct thread *holder = nullptr;
     uint32_t blocked = 0;
-    for (struct thread *t = scheduler_oldest; t != NULL; t = t->newer) {
+    for (struct thread *t = scheduler_oldest; t != nullptr; t = t->newer) {
         if (!depends_on_owner(t)) continue;
         struct thread *last = last_owner(t);
         const bool has_holder_ended = depends_on_owner(last);
         const bool is_holder_stuck = waits_without_timeout(last) &&
                                      kernel_host->now_us - last->waiting_since_us >= patience_us;
         if (!has_holder_ended && !is_holder_stuck) continue;
-        holder = has_holder_ended ? NULL : last;
+        holder = has_holder_ended ? nullptr : last;
         blocked++;
     }
     if (blocked <= thread_count / 2) return;
-    if (holder != NULL) holder->is_in_deadlock = true;
+    if (holder != nullptr) holder->is_in_deadlock = true;
     kernel_hooks.fail("deadlock behind a lock",
-                      holder != NULL
+                      holder != nullptr
                           ? "threads pile up behind a lock whose holder waits without a timeout"
                           : "threads pile up behind a lock whose holder has ended",
                       true);
@@ -424,17 +424,17 @@ bool scheduler_wakes_spuriously(void) {
     if (random_step(&random) % ODDS != 0) return false;
     if (kernel_is_tracing && logs_wake_ups) {
         const char *site =
-            kernel_hooks.function_of != NULL ? kernel_hooks.function_of(scheduler_current) : NULL;
+            kernel_hooks.function_of != nullptr ? kernel_hooks.function_of(scheduler_current) : nullptr;
         char line[400];
         snprintf(line, sizeof line, "thread %d wakes spuriously%s%s", scheduler_current->id,
-                 site != NULL ? " in " : "", site != NULL ? site : "");
+                 site != nullptr ? " in " : "", site != nullptr ? site : "");
         kernel_host->log(kernel_host, line);
     }
     return true;
 }
 
 static void yield(void) {
-    if (ready.first == NULL) return;
+    if (ready.first == nullptr) return;
     make_ready(scheduler_current);
     suspend();
 }
@@ -448,7 +448,7 @@ static void sleep_for_poll(uint32_t duration_us) {
     enum { EXPLICIT_POLLS_MIN = POLLS_MAX / 64 };
     const bool may_compute = scheduler_current->explicit_polls < EXPLICIT_POLLS_MIN;
     scheduler_wait((struct wait){.reason = WAIT_POLL,
-                                 .object = may_compute ? &computation : NULL,
+                                 .object = may_compute ? &computation : nullptr,
                                  .deadline_us = kernel_host->now_us + duration_us});
 }
 
@@ -457,7 +457,7 @@ void scheduler_finish_computations(void) {
     enum { ROUNDS_MAX = 64 };
     for (int round = 0; round < ROUNDS_MAX && !scheduler_has_failed(); round++) {
         if (scheduler_wake(&computation, INT_MAX) == 0) return;
-        for (struct thread *t = ready.first; t != NULL; t = t->next_in_queue) t->spun_us = 0;
+        for (struct thread *t = ready.first; t != nullptr; t = t->next_in_queue) t->spun_us = 0;
         scheduler_run();
     }
 }
@@ -469,7 +469,7 @@ static bool sleep_if_polling(uint32_t weight) {
     scheduler_current->explicit_polls += weight;
     if (scheduler_current->polls < POLLS_MAX) return false;
     uint32_t duration_us = POLL_SLEEP_US;
-    if (kernel_hooks.prolong_poll != NULL) duration_us += kernel_hooks.prolong_poll();
+    if (kernel_hooks.prolong_poll != nullptr) duration_us += kernel_hooks.prolong_poll();
     scheduler_current->polled_us += duration_us;
     sleep_for_poll(duration_us);
     return true;
@@ -486,7 +486,7 @@ void scheduler_poll_clock(void) {
 }
 
 static bool is_delaying_a_thread(void) {
-    for (const struct thread *t = waiting.first; t != NULL; t = t->next_in_queue)
+    for (const struct thread *t = waiting.first; t != nullptr; t = t->next_in_queue)
         if (t->wait.reason == WAIT_SYNC || t->wait.reason == WAIT_STALL) return true;
     return false;
 }
@@ -494,7 +494,7 @@ static bool is_delaying_a_thread(void) {
 /* A thread may spin for one that sleeps, unless that sleep is very long. */
 static uint32_t spin_allowance_us(void) {
     uint64_t longest_us = 0;
-    for (const struct thread *t = waiting.first; t != NULL; t = t->next_in_queue) {
+    for (const struct thread *t = waiting.first; t != nullptr; t = t->next_in_queue) {
         const uint64_t left_us = scheduler_due_us(t->wait.deadline_us) - kernel_host->now_us;
         if (left_us > longest_us && left_us <= AWAITED_SLEEP_US_MAX) longest_us = left_us;
     }
@@ -514,7 +514,7 @@ void scheduler_spin(void) {
     enum { YIELDS_MAX = 8 }; /* The threads that are ready may all spin. */
     scheduler_current->polls += POLLS_MAX / YIELDS_MAX;
     scheduler_current->explicit_polls += POLLS_MAX / YIELDS_MAX;
-    if (ready.first != NULL && scheduler_current->polls < POLLS_MAX) yield();
+    if (ready.first != nullptr && scheduler_current->polls < POLLS_MAX) yield();
     else if (!has_spun_out(scheduler_current)) sleep_for_spin();
     else kernel_panic("busy loop", "a thread keeps running without waiting for anything");
 }
@@ -531,7 +531,7 @@ static inline void preempt(uint32_t poll_weight) {
     } else if (scheduler_current->polls >= POLLS_MAX && !has_spun_out(scheduler_current)) {
         sleep_for_spin();
     } else if (event.points % TIME_SLICE == 0 ||
-               (schedule->seed != 0 && ready.first != NULL &&
+               (schedule->seed != 0 && ready.first != nullptr &&
                 random_step(&event.random) % PREEMPTION_ODDS == 0)) {
         yield();
     }

@@ -32,16 +32,16 @@ enum wait_reason {
 
 struct wait {
     enum wait_reason reason;
-    const void *object;   /* What scheduler_wake() names; may be NULL. */
+    const void *object;   /* What scheduler_wake() names; may be nullptr. */
     uint64_t deadline_us; /* See DEADLINE_NEVER. */
-    const int *owner;     /* The id of the only thread that can end the wait, or 0; may be NULL. */
+    const int *owner;     /* The id of the only thread that can end the wait, or 0; may be nullptr. */
 };
 
 enum { SCHEDULER_STACKS = THREADED_THREADS_MAX + 1 }; /* One is for status(). */
 
 /* The C library of threaded.h keeps this for each thread. */
 struct thread_storage {
-    char *variables;   /* Of all libraries; NULL before the thread runs, and after it has ended. */
+    char *variables;   /* Of all libraries; nullptr before the thread runs, and after it has ended. */
     uintptr_t pointer; /* Its own thread pointer (thread_pointer.h), or 0. */
     struct key_value *values;
     uint32_t value_count;
@@ -52,7 +52,7 @@ struct thread_storage {
 enum thread_state { THREAD_READY, THREAD_RUNNING, THREAD_WAITING, THREAD_DONE };
 
 struct thread {
-    void *context;                /* NULL until it first runs. */
+    void *context;                /* nullptr until it first runs. */
     struct thread *next_in_queue; /* Of the ready threads, or of the waiting ones. */
     enum thread_state state;
     struct wait wait;
@@ -78,7 +78,7 @@ struct thread {
     void *(*function)(void *);
     void *argument, *result;
     char name[16];
-    _Alignas(16) char extra[];
+    alignas(16) char extra[];
 };
 
 /* Outside the threads, as in a constructor, this is a record that stands for the real thread. */
@@ -89,7 +89,7 @@ extern struct thread *scheduler_oldest;
 /* ---- for the code that drives a process ---- */
 
 /* Creates a ready thread, with `extra_size` bytes in its `extra`. At a limit the process fails, and
- * the result is NULL, or within a thread there is none. A detached thread is freed when it ends. */
+ * the result is nullptr, or within a thread there is none. A detached thread is freed when it ends. */
 struct thread *scheduler_spawn(void *(*function)(void *), void *argument, size_t extra_size);
 /* Applies the host's schedule anew, and runs the threads until all wait or the process fails. */
 void scheduler_run(void);
@@ -133,7 +133,7 @@ uint64_t scheduler_progress(void);
 /* The monotonic time of a deadline, unless the wall clock jumps before it. */
 static inline uint64_t scheduler_due_us(uint64_t deadline_us) {
     if (deadline_us < DEADLINE_ON_WALL || deadline_us == DEADLINE_NEVER) return deadline_us;
-    if (kernel_host == NULL) return deadline_us - DEADLINE_ON_WALL;
+    if (kernel_host == nullptr) return deadline_us - DEADLINE_ON_WALL;
     const uint64_t wanted_us = deadline_us - DEADLINE_ON_WALL, wall_us = kernel_host->wall_us;
     return kernel_host->now_us + (wanted_us > wall_us ? wanted_us - wall_us : 0);
 }
@@ -159,9 +159,9 @@ void scheduler_poll(void);
 void scheduler_poll_clock(void);
 /* The thread is in a loop that only another thread can end. */
 void scheduler_spin(void);
-_Noreturn void scheduler_exit(void *result);
+[[noreturn]] void scheduler_exit(void *result);
 /* Suspends the thread of a process that has failed. */
-_Noreturn void scheduler_halt(void);
+[[noreturn]] void scheduler_halt(void);
 
 /* Between these calls raftsim's own code runs, which must not be abandoned. */
 void scheduler_enter_host(void);

@@ -6,7 +6,6 @@
 #ifndef SPIN_PROOF_H
 #define SPIN_PROOF_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <ucontext.h>
 

@@ -19,7 +19,7 @@ static void execute(struct simulator *s, enum profile profile, uint64_t seed,
     struct choice_probabilities probabilities;
     struct choices c;
     profile_draw(&request, seed, &config, &probabilities);
-    choices_random(&c, seed, &probabilities, NULL);
+    choices_random(&c, seed, &probabilities, nullptr);
     run_execute(s, &config, &c, out);
 }
 

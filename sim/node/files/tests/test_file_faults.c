@@ -137,7 +137,7 @@ static uint32_t count_torn_pages(struct files_model model, bool is_kill) {
             if (i == 1 || (i == 2 && is_kill)) sync_file();
         }
         struct choices choices;
-        choices_random(&choices, seed, &probabilities, NULL);
+        choices_random(&choices, seed, &probabilities, nullptr);
         const uint64_t issued = files_last(f) - 1;
         const struct files_loss loss = files_choose_loss_writing(f, issued, &choices, 1);
         for (uint32_t i = 0; i < loss.tear_count; i++)
@@ -422,12 +422,12 @@ Test(file_faults, corruption_is_durable_and_numbers_the_sectors_of_all_files) {
     char words[40];
     struct text text = text_begin(words, sizeof words);
     files_pwrite(f, files_open(f, "z", HOST_CREATE), "short", 5, 0);
-    cr_assert_eq(files_sector_count(f, NULL), 3);
-    files_describe(f, files_sector(f, NULL, 0), &text);
+    cr_assert_eq(files_sector_count(f, nullptr), 3);
+    files_describe(f, files_sector(f, nullptr, 0), &text);
     cr_expect_str_eq(words, "z bytes 0..5");
     memset(bytes, 'x', sizeof bytes);
-    files_corrupt(f, files_sector(f, NULL, 0), bytes);
-    files_corrupt(f, files_sector(f, NULL, 2), bytes);
+    files_corrupt(f, files_sector(f, nullptr, 0), bytes);
+    files_corrupt(f, files_sector(f, nullptr, 2), bytes);
     crash(0);
     cr_expect_str_eq(letters_in(f), "ax");
     cr_expect_eq(files_size(f, files_open(f, "z", 0)), 5);

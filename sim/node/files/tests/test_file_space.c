@@ -38,8 +38,8 @@ Test(file_space, only_written_blocks_count) {
     cr_expect_eq(files_next_data(f, file, 0), FAR);
     cr_expect_eq(files_next_data(f, file, FAR + 7), FAR + 7);
     cr_expect_eq(files_next_data(f, file, FAR + FILES_BLOCK), FILES_SIZE_MAX);
-    cr_expect_eq(files_sector_count(f, NULL), FILES_BLOCK / FILES_SECTOR);
-    cr_expect_eq(files_sector(f, NULL, 1).sector, FAR / FILES_SECTOR + 1);
+    cr_expect_eq(files_sector_count(f, nullptr), FILES_BLOCK / FILES_SECTOR);
+    cr_expect_eq(files_sector(f, nullptr, 1).sector, FAR / FILES_SECTOR + 1);
 }
 
 /* Method: single bytes in different blocks fill the disk. */

@@ -40,7 +40,7 @@ static void sync_file(int file) {
 static void lose_power(void) { files_crash(f, files_last(f), 0); }
 
 Test(files, bad_paths_are_refused) {
-    const char *paths[] = {NULL, "", "/a", "..", "../a", "d/../../a", "./..", "//a", "a\n"};
+    const char *paths[] = {nullptr, "", "/a", "..", "../a", "d/../../a", "./..", "//a", "a\n"};
     cr_assert_eq(files_mkdir(f, "d"), 0);
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++)
         cr_expect_eq(files_open(f, paths[i], HOST_CREATE), -EINVAL, "path %zu", i);
@@ -214,7 +214,7 @@ Test(files, a_file_keeps_its_id) {
     cr_assert_eq(files_fstat(f, removed, &s), 0);
     cr_expect(s.id == first.id && s.links == 0 && s.size == 3);
     cr_expect_eq(files_stat(f, "d/b", &s), -ENOENT);
-    cr_expect_eq(files_stat(f, "d", NULL), -EFAULT);
+    cr_expect_eq(files_stat(f, "d", nullptr), -EFAULT);
     cr_expect_eq(files_fstat(f, removed + 1, &s), -EBADF);
 }
 
@@ -231,13 +231,13 @@ Test(files, links_share_contents_and_locks) {
     cr_expect_eq(files_lock(f, file), 0);
     cr_expect_eq(files_lock(f, create("d/c", "other")), -EAGAIN);
     cr_expect_str_eq(text_of("a"), "other");
-    cr_expect_eq(files_sector_count(f, NULL), 1);
+    cr_expect_eq(files_sector_count(f, nullptr), 1);
     cr_expect_eq(files_rename(f, "a", "b"), 0);
     cr_expect_eq(stat_of("a").links, 3);
     files_unlink(f, "a");
     files_unlink(f, "b");
     cr_expect_eq(stat_of("d/c").links, 1);
-    cr_expect_eq(files_sector(f, NULL, 0).inode, stat_of("d/c").id);
+    cr_expect_eq(files_sector(f, nullptr, 0).inode, stat_of("d/c").id);
     cr_expect_eq(files_sector_count(f, "d/c"), 1);
 }
 

@@ -388,14 +388,14 @@ static void lose_later(uint64_t i, size_t sector) {
 static struct fixed_size {
     bool is_fixed;
     size_t limit;               /* No write survives from here on. */
-    struct twin_operation *cut; /* The lost change of the size, or NULL. */
+    struct twin_operation *cut; /* The lost change of the size, or nullptr. */
 } fixed_sizes[STEPS + 1];
 
 static void fix_size(int file, struct twin_operation *cut) {
     static struct twin_image durable;
     build(&durable, true);
     size_t limit = durable.size[file];
-    while (cut != NULL && limit > 0 && (limit - 1) / BLOCK_CELLS * BLOCK_CELLS >= cut->size)
+    while (cut != nullptr && limit > 0 && (limit - 1) / BLOCK_CELLS * BLOCK_CELLS >= cut->size)
         limit--;
     fixed_sizes[file] = (struct fixed_size){true, limit, cut};
 }
@@ -411,13 +411,13 @@ static size_t tear_write(uint64_t i, uint32_t nth, const struct files_loss *loss
         if (x->nth == nth && x->kind != FILES_TEAR_END) first[x->sector] = x;
         else if (x->nth == nth && sector < end && touches(o, sector)) end = sector;
     }
-    if (first[0] != NULL && first[0]->kind == FILES_TEAR_OLD) o->is_undone = true;
+    if (first[0] != nullptr && first[0]->kind == FILES_TEAR_OLD) o->is_undone = true;
     for (size_t sector = 0; sector < SECTORS; sector++) {
         if (!touches(o, sector)) continue;
         const struct files_tear *x =
-            first[0] != NULL ? first[0] : first[1 + sector - o->offset / SECTOR_CELLS];
-        if (x != NULL) o->side_actions[sector] = x->kind == FILES_TEAR_GARBAGE ? GARBLED : LOST;
-        if (x != NULL || sector >= end) lose_later(i, sector);
+            first[0] != nullptr ? first[0] : first[1 + sector - o->offset / SECTOR_CELLS];
+        if (x != nullptr) o->side_actions[sector] = x->kind == FILES_TEAR_GARBAGE ? GARBLED : LOST;
+        if (x != nullptr || sector >= end) lose_later(i, sector);
     }
     return end;
 }
@@ -435,9 +435,9 @@ static bool lose_write(uint64_t i, uint32_t nth, const struct files_loss *loss) 
     for (size_t sector = 0; sector < SECTORS && o->is_durable; sector++) {
         if (!touches(o, sector)) continue;
         if (o->side_actions[sector] != WRITTEN) is_lost = true;
-        else if (fixed->cut != NULL) fixed->cut->zeroes[sector] = true;
+        else if (fixed->cut != nullptr) fixed->cut->zeroes[sector] = true;
     }
-    if (end < SECTORS && !fixed->is_fixed) fix_size(o->file, NULL);
+    if (end < SECTORS && !fixed->is_fixed) fix_size(o->file, nullptr);
     return is_lost;
 }
 
@@ -507,7 +507,7 @@ static void crash(void) {
                      [CHOICE_SHORT_WRITE] = choice_percent(40),
                      [CHOICE_TEAR_AGAIN] = choice_percent(70)}};
     struct choices choices;
-    choices_random(&choices, below(UINT32_MAX), &probabilities, NULL);
+    choices_random(&choices, below(UINT32_MAX), &probabilities, nullptr);
     const struct files_loss loss = files_choose_loss_writing(f, t.issued, &choices, 1);
     for (uint32_t i = 0; i < loss.tear_count; i++) SAME(files_tear(f, loss.tears[i]), true);
     const uint32_t lost = files_crash_writing(f, t.issued, loss.kept);
@@ -534,7 +534,7 @@ static uint32_t sector_count(int path) {
 /* A sector gets the contents of any sector, perhaps with a flipped bit. */
 static void corrupt(void) {
     const int to = 2 + (int)below(PATHS - 2), from = below(2) ? to : 2 + (int)below(PATHS - 2);
-    SAME(files_sector_count(f, NULL),
+    SAME(files_sector_count(f, nullptr),
          sector_count(2) + sector_count(3) + sector_count(4) + sector_count(5));
     if (sector_count(to) == 0 || sector_count(from) == 0) return;
     const uint32_t target = below(sector_count(to)), source = below(sector_count(from));

@@ -9,14 +9,14 @@ static bool is_wrong, has_node = true;
 
 static void *start(struct host *h, const struct host_config *config) {
     (void)config;
-    if (in_start != NULL) in_start(h);
-    return has_node ? h : NULL;
+    if (in_start != nullptr) in_start(h);
+    return has_node ? h : nullptr;
 }
 
 static void stop(void *node) { (void)node; }
 
 static void status(void *node, struct host_status *out) {
-    if (in_status != NULL) in_status(node, out);
+    if (in_status != nullptr) in_status(node, out);
 }
 
 /* Returns the rule that the start of the node breaks, or -1. */
@@ -30,8 +30,8 @@ static int broken_rule(void) {
     in->config = (struct host_config){.impl = &impl, .id = 1, .node_count = 3, .voters = 14};
     instance_start(in);
     instance_read_status(in);
-    const struct call *last = in->calls.count > 0 ? &in->calls.items[in->calls.count - 1] : NULL;
-    int rule = last != NULL && last->type == CALL_BREACH ? (int)last->u.breach.rule : -1;
+    const struct call *last = in->calls.count > 0 ? &in->calls.items[in->calls.count - 1] : nullptr;
+    int rule = last != nullptr && last->type == CALL_BREACH ? (int)last->u.breach.rule : -1;
     instance_stop(in);
     instances_free(in, 1);
     return rule;

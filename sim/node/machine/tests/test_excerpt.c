@@ -48,7 +48,7 @@ Test(excerpt, shows_a_difference_at_any_position) {
                     struct excerpt_pair pair =
                         excerpt_difference(actual, ends ? at : size, expected, size);
                     const char *shown = pair.expected.text;
-                    if (strchr(shown, '!') == NULL || strlen(shown) + 1 >= EXCERPT_SIZE)
+                    if (strchr(shown, '!') == nullptr || strlen(shown) + 1 >= EXCERPT_SIZE)
                         cr_assert_fail("byte %zu of %zu: %s", at, size, shown);
                 }
             }

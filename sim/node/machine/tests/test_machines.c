@@ -1,7 +1,6 @@
 /* test_machines.c - the machines of this program do what their heads say, and come back from a
  * snapshot as they were. */
 #include <criterion/criterion.h>
-#include <stdalign.h>
 #include <stdio.h>
 #include <string.h>
 

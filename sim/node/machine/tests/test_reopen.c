@@ -37,7 +37,7 @@ static const char *open_counter(void *machine, struct machine_host *host) {
     recovered = c->state.count;
     if (mistake == WRONG_INDEX && size > 0) c->state.index += 100;
     const bool needs_content = mistake == NEEDS_CONTENT || mistake == CREATES_IN_PLACE;
-    return needs_content && exists && size == 0 ? "the file is empty" : NULL;
+    return needs_content && exists && size == 0 ? "the file is empty" : nullptr;
 }
 
 static void stop(void *machine) {
@@ -103,7 +103,7 @@ static struct machine_impl counter = {.version = MACHINE_VERSION,
 
 static struct replicas *r;
 
-static void begin(void) { r = replicas_new(&counter, NULL); }
+static void begin(void) { r = replicas_new(&counter, nullptr); }
 static void end(void) {
     replicas_free(r);
     cr_assert_eq(running, 0);
@@ -127,7 +127,7 @@ static const char *play(uint32_t count, struct directory_crash crash, uint32_t s
     applies = loads = 0;
     replicas_start(r, 1, state, snapshot > 0);
     execute(snapshot + 1, count + 1);
-    return replicas_violation(r) != NULL ? replicas_violation(r)->text : "";
+    return replicas_violation(r) != nullptr ? replicas_violation(r)->text : "";
 }
 
 Test(reopen, a_correct_store_survives_every_crash) {
@@ -227,5 +227,5 @@ Test(reopen, a_wipe_removes_the_files) {
     replicas_start(r, 1, 0, false);
     applies = 0;
     execute(1, 4);
-    cr_assert(applies == 4 && replicas_violation(r) == NULL);
+    cr_assert(applies == 4 && replicas_violation(r) == nullptr);
 }

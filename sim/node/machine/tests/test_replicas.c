@@ -42,7 +42,7 @@ static size_t query_by_calls(void *m, const char *text, char *reply, size_t max)
 }
 static size_t query_old(void *m, const char *text, char *reply, size_t max) {
     static void *first;
-    if (first == NULL) first = m;
+    if (first == nullptr) first = m;
     size_t size = right->query(m, text, reply, max);
     if (first == m) reply[0] = '!';
     return size;
@@ -165,7 +165,7 @@ Test(replicas, reply) {
 /* Goal: a machine must know its last command. Method: the command comes again under another number.
  */
 Test(replicas, command_that_is_executed_again) {
-    struct replicas *r = replicas_new(right, NULL);
+    struct replicas *r = replicas_new(right, nullptr);
     replicas_reset(r, 0);
     replicas_name(r, 1, "delete a");
     replicas_name(r, 2, "put a 1");
@@ -212,7 +212,7 @@ Test(replicas, equal_descriptions_give_way_to_bytes) {
     wrong.describe = describe_constant;
     struct replicas *r = play(&wrong);
     const char *text = replicas_violation(r)->text;
-    cr_expect(strstr(text, "output of save()") != NULL && strstr(text, "a store") == NULL, "%s",
+    cr_expect(strstr(text, "output of save()") != nullptr && strstr(text, "a store") == nullptr, "%s",
               text);
     replicas_free(r);
 }
@@ -243,7 +243,7 @@ Test(replicas, query_that_writes) {
     const struct violation *outcome = replicas_violation(r);
     cr_assert_eq(outcome->message, MESSAGE_QUERY_WRITES);
     /* The query has changed the reference, too, so only the saved bytes show the state before it. */
-    cr_expect(strstr(outcome->text, "(output of save())") != NULL, "%s", outcome->text);
+    cr_expect(strstr(outcome->text, "(output of save())") != nullptr, "%s", outcome->text);
     replicas_free(r);
 }
 
@@ -261,7 +261,7 @@ Test(replicas, reply_that_is_too_long) {
 
 Test(replicas, empty_command) {
     wrong.draw = draw_nothing;
-    struct replicas *r = replicas_new(&wrong, NULL);
+    struct replicas *r = replicas_new(&wrong, nullptr);
     replicas_reset(r, 1);
     replicas_start(r, 1, 0, false);
     apply(r, 1, 1, false);
@@ -271,7 +271,7 @@ Test(replicas, empty_command) {
 
 /* Chunks of two snapshots that the node takes for one. */
 Test(replicas, mixed_chunks) {
-    struct replicas *r = replicas_new(right, NULL);
+    struct replicas *r = replicas_new(right, nullptr);
     replicas_reset(r, 0);
     for (uint32_t i = 1; i <= 4; i++) replicas_name(r, i, commands[i - 1]);
     replicas_start(r, 1, 0, false);
@@ -292,7 +292,7 @@ static const char *text_of(struct replicas *r, uint64_t operation, bool is_query
 
 /* Without names, the same node seed gives the same commands, and another seed others. */
 Test(replicas, drawn_texts) {
-    struct replicas *r = replicas_new(right, NULL);
+    struct replicas *r = replicas_new(right, nullptr);
     char first[REQUEST_NOTATION_SIZE];
     replicas_reset(r, 0);
     cr_assert_str_eq(text_of(r, 7, false), "put a 0");
@@ -315,7 +315,7 @@ __attribute__((used)) static int (*const link_intercept)(clockid_t,
 static size_t apply_dated(void *m, const struct machine_command *c, char *reply, size_t max) {
     char text[32];
     struct machine_command dated = *c;
-    snprintf(text, sizeof text, "put a %d", (int)(time(NULL) / 86400 / 365 % 10));
+    snprintf(text, sizeof text, "put a %d", (int)(time(nullptr) / 86400 / 365 % 10));
     if (c->index == 3) dated.text = text;
     return right->apply(m, &dated, reply, max);
 }
@@ -340,7 +340,7 @@ Test(replicas, query_that_is_random) {
 }
 
 static size_t apply_timed(void *m, const struct machine_command *c, char *reply, size_t max) {
-    cr_assert_gt(time(NULL), 0);
+    cr_assert_gt(time(nullptr), 0);
     return right->apply(m, c, reply, max);
 }
 
@@ -413,7 +413,7 @@ Test(replicas, workload_of_version_2) {
     wrong.draw_bytes = draw_echo;
     wrong.apply = apply_echo;
     wrong.query_bytes = query_echo;
-    struct replicas *r = replicas_new(&wrong, NULL);
+    struct replicas *r = replicas_new(&wrong, nullptr);
     replicas_reset(r, 1);
     replicas_name(r, 100, "a\\x00b");
     for (uint32_t node = 1; node <= 2; node++) {

@@ -89,7 +89,7 @@ Test(fit, settings_keep_their_values) {
             if (config_get(&set, &config_fields[k]))
                 cr_assert_eq(config_get(&fit, &config_fields[k]),
                              config_get(&config, &config_fields[k]), "%s", config_fields[k].name);
-        if (config_problem(&config) != NULL) continue;
+        if (config_problem(&config) != nullptr) continue;
         cr_assert_null(config_problem(&fit), "%s", config_problem(&fit));
         valid++;
     }
@@ -115,7 +115,7 @@ Test(fit, correct_nodes_give_no_false_positive) {
             struct cluster_config drawn = draw(PROFILE_MIXED, seed), config = drawn;
             struct choices choices;
             struct run_result result;
-            choices_random(&choices, seed, &probabilities, NULL);
+            choices_random(&choices, seed, &probabilities, nullptr);
             config_set(&config, field, settings[i].value);
             config_fit(&config, &drawn, only(field));
             run_execute(&s, &config, &choices, &result);

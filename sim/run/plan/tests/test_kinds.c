@@ -111,7 +111,7 @@ Test(kinds, a_seed_has_only_a_kind_that_suits_the_request) {
             chosen.profile = profile_of(&requests[i], seed);
             cr_assert_null(profile_unmet_need(&chosen, chosen.profile).text);
             cr_assert_eq(chosen.profile == usual.profile,
-                         profile_unmet_need(&usual, usual.profile).text == NULL);
+                         profile_unmet_need(&usual, usual.profile).text == nullptr);
             /* A stored plan may name a kind that does not suit another node. */
             cr_assert_eq(profile_of(&usual, seed), chosen.profile);
             replaced += chosen.profile != usual.profile;
@@ -127,7 +127,7 @@ Test(kinds, only_a_cluster_below_three_nodes_lacks_a_kind) {
             const bool needs_spare = k == PROFILE_ABSENCE || k == PROFILE_FILL ||
                                      k == PROFILE_LARGE_SNAPSHOT || k == PROFILE_REPLACEMENT;
             r.nodes_max = r.nodes_min;
-            cr_assert_eq(profile_unmet_need(&r, k).text != NULL, needs_spare && r.nodes_max < 3,
+            cr_assert_eq(profile_unmet_need(&r, k).text != nullptr, needs_spare && r.nodes_max < 3,
                          "%s with %u nodes", profile_table[k].name, r.nodes_max);
         }
 }
@@ -215,7 +215,7 @@ Test(kinds, every_kind_is_valid_for_any_range_of_nodes_and_any_log) {
             r.nodes_min = 1 + seed % 11;
             r.nodes_max = r.nodes_min + seed / 11 % (CONFIG_NODES_MAX + 1 - r.nodes_min);
             profile_draw(&r, seed, &config, &rates);
-            cr_assert(config_problem(&config) == NULL && config.nodes >= r.nodes_min &&
+            cr_assert(config_problem(&config) == nullptr && config.nodes >= r.nodes_min &&
                           config.nodes <= r.nodes_max && config.compact_after < r.log_max,
                       "%s, seed %u", profile_table[k].name, seed);
         }

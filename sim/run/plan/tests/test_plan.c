@@ -134,14 +134,14 @@ Test(plan, a_phase_keeps_the_start_and_replays) {
         uint64_t random = seed;
         profile_plan(&r, seed, &plan);
         plan.phase_count = 0;
-        uint64_t without = record(&s, &plan, &config, NULL).digest;
+        uint64_t without = record(&s, &plan, &config, nullptr).digest;
         plan.steps = 300;
         record(&s, &plan, &config, &start);
         plan.steps = r.steps;
         plan_add_phase(&plan, 300, CHOICE_PHASE_CHANGES_MAX, &random);
         uint64_t with = record(&s, &plan, &config, &whole).digest;
         cr_assert_neq(with, without);
-        cr_assert_eq(record(&s, &plan, &config, NULL).digest, with);
+        cr_assert_eq(record(&s, &plan, &config, nullptr).digest, with);
 
         size_t count = 0; /* After the random faults comes an episode, or the liveness phase. */
         while (count < start.count && items[0][count].label != CHOICE_EPISODE &&

@@ -31,7 +31,7 @@ Test(profile, every_draw_is_valid) {
             struct choice_probabilities probabilities;
             profile_draw(&r, seed, &config, &probabilities);
             const char *problem = config_problem(&config);
-            cr_assert(problem == NULL, "%s, seed %u: %s", profile_table[p].name, seed, problem);
+            cr_assert(problem == nullptr, "%s, seed %u: %s", profile_table[p].name, seed, problem);
             cr_assert(config.nodes >= r.nodes_min && config.nodes <= r.nodes_max);
             cr_assert(config.steps == seed);
             cr_assert(config.compact_after < r.log_max,
@@ -408,7 +408,7 @@ Test(config, table_covers_the_struct) {
         cr_assert(f->min <= f->max && f->help[0] != '\0', "%s", f->name);
         cr_assert(config_find(f->name) == f, "%s", f->name);
     }
-    cr_assert(config_find("no such field") == NULL && config_find("") == NULL);
+    cr_assert(config_find("no such field") == nullptr && config_find("") == nullptr);
 }
 
 static struct cluster_config good_config(void) {
@@ -424,8 +424,8 @@ static struct cluster_config good_config(void) {
 static bool is_blamed(const struct cluster_config *config, const struct config_field *field) {
     const char *problem = config_problem(config);
     size_t length = strlen(field->name);
-    return problem != NULL && strncmp(problem, field->name, length) == 0 &&
-           strncmp(problem + length, " is ", 4) == 0 && strstr(problem, ", expected ") != NULL;
+    return problem != nullptr && strncmp(problem, field->name, length) == 0 &&
+           strncmp(problem + length, " is ", 4) == 0 && strstr(problem, ", expected ") != nullptr;
 }
 
 /* Goal: a configuration that cannot run is refused with the field's name. Method: each field just
@@ -434,7 +434,7 @@ Test(config, each_field_out_of_range_is_reported) {
     for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++) {
         const struct config_field *f = &config_fields[i];
         struct cluster_config config = good_config();
-        cr_assert(config_problem(&config) == NULL);
+        cr_assert(config_problem(&config) == nullptr);
         config_set(&config, f, f->min);
         cr_assert(!is_blamed(&config, f), "%s at its least", f->name);
         config_set(&config, f, f->max);
@@ -462,12 +462,12 @@ Test(config, reversed_ranges_are_reported) {
         config_set(&config, config_find(ranges[i].max), 5000);
         config_set(&config, min, 5001);
         const char *problem = config_problem(&config);
-        cr_assert(problem != NULL && strstr(problem, ranges[i].min) == problem);
-        cr_assert(strstr(problem, ranges[i].max) != NULL);
+        cr_assert(problem != nullptr && strstr(problem, ranges[i].min) == problem);
+        cr_assert(strstr(problem, ranges[i].max) != nullptr);
         config_set(&config, min, 5000);
-        cr_assert((config_problem(&config) == NULL) == ranges[i].may_be_equal, "%s", min->name);
+        cr_assert((config_problem(&config) == nullptr) == ranges[i].may_be_equal, "%s", min->name);
         config_set(&config, min, 4999);
-        cr_assert(config_problem(&config) == NULL, "%s", min->name);
+        cr_assert(config_problem(&config) == nullptr, "%s", min->name);
     }
 }
 
@@ -490,25 +490,25 @@ Test(config, times_and_ids_have_their_limits) {
     config.heartbeat_us = 100000;
     cr_assert_not_null(config_liveness_problem(&config));
     config.heartbeat_us = CONFIG_TIME_MAX_US;
-    cr_assert(config_problem(&config) == NULL, "%s", config_problem(&config));
+    cr_assert(config_problem(&config) == nullptr, "%s", config_problem(&config));
     config.heartbeat_us = 50000;
     config.lease_us = 99999;
-    cr_assert(config_problem(&config) == NULL, "%s", config_problem(&config));
+    cr_assert(config_problem(&config) == nullptr, "%s", config_problem(&config));
     config.lease_us = 100000;
-    cr_assert(strstr(config_problem(&config), "lease") != NULL);
+    cr_assert(strstr(config_problem(&config), "lease") != nullptr);
     config.lease_us = 1;
     config.check_quorum = CONFIG_OPTION_ALL - 1;
-    cr_assert(strstr(config_problem(&config), "check-quorum") != NULL);
+    cr_assert(strstr(config_problem(&config), "check-quorum") != nullptr);
     config.check_quorum = CONFIG_OPTION_ALL;
     config.lease_us = 0;
     config.reserve = config.spares + 1;
-    cr_assert(strstr(config_problem(&config), "reserve") != NULL);
+    cr_assert(strstr(config_problem(&config), "reserve") != nullptr);
     config.reserve = 0;
     config.nodes = 60;
     config.spares = 3;
-    cr_assert(config_problem(&config) == NULL);
+    cr_assert(config_problem(&config) == nullptr);
     config.spares = 4;
-    cr_assert(strstr(config_problem(&config), "spares") != NULL);
+    cr_assert(strstr(config_problem(&config), "spares") != nullptr);
 }
 
 /* Goal: missing heartbeats show soon, and cost few seeds. Method: count the default seeds without

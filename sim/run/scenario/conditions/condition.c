@@ -21,7 +21,7 @@
 
 typedef unsigned long long ull; /* For printf. */
 
-/* A condition that is evaluated. `is` gets a description of the present state, unless it is NULL.
+/* A condition that is evaluated. `is` gets a description of the present state, unless it is nullptr.
  */
 struct query {
     const struct player *player;
@@ -32,7 +32,7 @@ struct query {
 };
 #define SAY(q, ...)                                                                                \
     do {                                                                                           \
-        if ((q)->is != NULL) text_add((q)->is, __VA_ARGS__);                                       \
+        if ((q)->is != nullptr) text_add((q)->is, __VA_ARGS__);                                       \
     } while (0)
 
 static const struct node_view *view_of(const struct query *q) {
@@ -115,13 +115,13 @@ static uint64_t term_at(const struct cluster *c, node_id id, uint64_t index) {
 }
 
 static void say_log(const struct query *q, node_id id) {
-    if (q->is != NULL) log_text_held(q->cluster, id, q->is);
+    if (q->is != nullptr) log_text_held(q->cluster, id, q->is);
 }
 
 static void say_content(const struct query *q, uint64_t index) {
     const struct operation_names names = player_operation_names(q->player);
     struct node_entry entry = q->cluster->impl->entry(cluster_node(q->cluster, q->node), index);
-    if (q->is != NULL) log_text_content(&names, &entry, q->is);
+    if (q->is != nullptr) log_text_content(&names, &entry, q->is);
 }
 
 static bool is_command(const struct query *q, uint64_t index, text_id name) {
@@ -137,7 +137,7 @@ static bool has_content(const struct query *q, const struct scenario_item *item)
     bool is_it = item->name == 0 || is_command(q, item->index, item->name);
     struct statement voters = {.set = item->voters, .set_aliases = item->voter_aliases};
     if (voters.set != 0 || voters.set_aliases != 0)
-        is_it = player_resolve(q->player, &voters) == NULL && entry.type == NODE_MEMBERS &&
+        is_it = player_resolve(q->player, &voters) == nullptr && entry.type == NODE_MEMBERS &&
                 entry.members.voters == voters.set;
     if (is_it) return true;
     SAY(q, "; entry %llu is ", (ull)item->index);
@@ -283,7 +283,7 @@ static bool has_history(const struct query *q) {
     enum { SHOWN_BEFORE = 4, SHOWN_MAX = 12 };
     const struct scenario *s = q->player->scenario;
     const uint32_t count = count_executed(q), wanted = statement_command_count(q->statement);
-    if (q->is == NULL && count != wanted) return false;
+    if (q->is == nullptr && count != wanted) return false;
     uint32_t same = 0;
     while (same < count && same < wanted &&
            strcmp(executed_name(q, same),
@@ -315,11 +315,11 @@ static bool is_request_refused(const struct query *q) {
     return request->is_refused;
 }
 
-/* Returns NULL if the read was not requested. */
+/* Returns nullptr if the read was not requested. */
 static const struct client_history_read *read_of(const struct query *q) {
     const struct client_history_read *read =
         client_history_find_read(&q->player->history, q->player->scenario, q->statement->value);
-    return read != NULL && read->is_requested ? read : NULL;
+    return read != nullptr && read->is_requested ? read : nullptr;
 }
 
 /* The name of the last command that had been executed up to that index; 0: none. */
@@ -333,7 +333,7 @@ static text_id value_at(const struct client_history *l, uint64_t index) {
 static bool has_read(const struct query *q) {
     const struct scenario *s = q->player->scenario;
     const struct client_history_read *read = read_of(q);
-    if (read == NULL) {
+    if (read == nullptr) {
         SAY(q, "the read was not requested");
         return false;
     }
@@ -366,7 +366,7 @@ static bool is_reply(const struct query *q) {
     char quoted[REPLICA_REPLY_SIZE];
     const char *expected = scenario_text(p->scenario, is_read ? s->name : s->value);
     uint64_t operation = client_history_operation(&p->history, p->scenario, s->name);
-    if (is_read) operation = read_of(q) == NULL ? 0 : read_of(q)->handle;
+    if (is_read) operation = read_of(q) == nullptr ? 0 : read_of(q)->handle;
     if (!checks_reply(p->simulator->checks, operation, quoted, sizeof quoted)) {
         SAY(q, "the state machine has answered nothing");
         return false;
@@ -384,7 +384,7 @@ static bool is_reply(const struct query *q) {
 /* ---- configurations ---- */
 
 static void say_set(const struct query *q, node_set set) {
-    if (q->is != NULL) action_text_set(set, q->is);
+    if (q->is != nullptr) action_text_set(set, q->is);
 }
 
 static bool is_config(const struct query *q) {
@@ -582,7 +582,7 @@ static bool has_subject(const struct query *q) {
     case FORM_READ_REFUSED:
     case FORM_READ_SERVED:
     case FORM_READ_NOTHING:
-    case FORM_READ_VALUE: return read_of(q) != NULL;
+    case FORM_READ_VALUE: return read_of(q) != nullptr;
     default: return true;
     }
 }
@@ -633,7 +633,7 @@ static enum truth evaluate_for(struct player *p, const struct statement *written
     const char *problem = player_resolve(p, &s);
     const struct query q = {
         .player = p, .cluster = p->simulator->cluster, .statement = &s, .node = s.node, .is = is};
-    if (problem != NULL) {
+    if (problem != nullptr) {
         SAY(&q, "%s", problem);
         return asks_for_role(written) ? truth_of(written, false) : TRUTH_NO_SUBJECT;
     }
@@ -649,20 +649,20 @@ enum truth condition_evaluate(struct player *p, const struct statement *written,
     const node_set nodes = player_each_node(p, written);
     bool has_held = false;
     FOR_EACH_NODE (id, nodes) {
-        const enum truth truth = evaluate_for(p, written, id, NULL);
+        const enum truth truth = evaluate_for(p, written, id, nullptr);
         has_held |= truth == TRUTH_TRUE;
         if (truth == TRUTH_TRUE || (truth == TRUTH_NO_SUBJECT && written->is_negated)) continue;
-        return is != NULL ? evaluate_for(p, written, id, is) : truth;
+        return is != nullptr ? evaluate_for(p, written, id, is) : truth;
     }
     if (has_held) return TRUTH_TRUE;
-    return is != NULL ? evaluate_for(p, written, node_set_first(nodes), is) : TRUTH_NO_SUBJECT;
+    return is != nullptr ? evaluate_for(p, written, node_set_first(nodes), is) : TRUTH_NO_SUBJECT;
 }
 
 void condition_poll(struct player *p, const struct statement *written) {
     if (!kv_commands_needs_polls(p->simulator->cluster, written)) return;
     FOR_EACH_NODE (id, player_each_node(p, written)) {
         struct statement s = line_for(p, written, id);
-        if (player_resolve(p, &s) != NULL || is_down(p->simulator->cluster, &s)) continue;
+        if (player_resolve(p, &s) != nullptr || is_down(p->simulator->cluster, &s)) continue;
         if (statement_has(&s, TRAIT_EACH_COMMAND)) list_condition_poll(p, &s);
         else kv_commands_poll(p, &s);
     }

@@ -5,10 +5,10 @@
 #include "base/common/text.h"
 #include "run/scenario/player.h"
 
-/* Evaluates the condition, with any `not`. If it is not true, `is` gets the reason, unless it is NULL. */
+/* Evaluates the condition, with any `not`. If it is not true, `is` gets the reason, unless it is nullptr. */
 enum truth condition_evaluate(struct player *p, const struct statement *written, struct text *is);
 static inline bool condition_holds(struct player *p, const struct statement *written) {
-    return condition_evaluate(p, written, NULL) == TRUTH_TRUE;
+    return condition_evaluate(p, written, nullptr) == TRUTH_TRUE;
 }
 
 /* Sends the local gets that the condition needs on a store, if it needs any. */

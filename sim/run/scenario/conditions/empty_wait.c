@@ -28,7 +28,7 @@ static bool needs_change(const struct player *p, const struct statement *s) {
  * it does not: the line is about the time since its node or request exists. */
 static bool has_something_to_wait_for(struct player *p, const struct statement *s) {
     if (p->waits.has_stepped && !needs_change(p, s)) return true;
-    const enum truth truth = condition_evaluate(p, s, NULL);
+    const enum truth truth = condition_evaluate(p, s, nullptr);
     return truth == TRUTH_FALSE || (truth == TRUTH_NO_SUBJECT && !condition_denies(p->scenario, s));
 }
 
@@ -63,7 +63,7 @@ static void begin_wait(struct player *p) {
     w->has_begun = true;
     w->has_stepped = has_election_begun(p->simulator->cluster);
     w->has_random_faults =
-        scenario_find(s, FORM_FAULTS) != NULL || scenario_find(s, FORM_FAULTS_SWARM) != NULL;
+        scenario_find(s, FORM_FAULTS) != nullptr || scenario_find(s, FORM_FAULTS_SWARM) != nullptr;
     w->line_count = s->statement_count <= SCENARIO_LINES_MAX ? s->statement_count : 0;
     w->count = 0;
     memset(w->lines, 0, (w->line_count + WORD_BITS - 1) / WORD_BITS * sizeof w->lines[0]);
@@ -83,7 +83,7 @@ void empty_waits_update(struct player *p) {
 void empty_waits_stop(struct player *p) {
     p->waits.has_begun = true;
     p->waits.line_count = p->waits.count = 0;
-    p->after_step = NULL;
+    p->after_step = nullptr;
 }
 
 #define EMPTY "that was never otherwise, so the line waits for nothing; "
@@ -92,7 +92,7 @@ const char *empty_wait_problem(const struct player *p) {
     const size_t line = p->next - 1;
     const struct statement *s = &p->scenario->statements[line];
     if (line >= p->waits.line_count || (p->waits.lines[line / WORD_BITS] & bit_of(line)) == 0)
-        return NULL;
+        return nullptr;
     if (s->form == FORM_NO_VIOLATION)
         return EMPTY "let time pass before 'expect no violation', as in 'run 5s'";
     if (p->simulator->cluster->is_manual)

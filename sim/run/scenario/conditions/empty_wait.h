@@ -13,7 +13,7 @@
 void empty_waits_update(struct player *p);
 /* Ends that for this run, because its further lines are replaced. */
 void empty_waits_stop(struct player *p);
-/* Returns NULL, or a literal that says why the present line has had nothing to wait for. */
+/* Returns nullptr, or a literal that says why the present line has had nothing to wait for. */
 const char *empty_wait_problem(const struct player *p);
 
 #endif

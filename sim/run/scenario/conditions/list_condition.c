@@ -21,15 +21,15 @@ struct list_query {
 
 /* ---- one command of a library ---- */
 
-/* Returns the command if the entry holds one of the proposals that the line is about, or NULL. */
+/* Returns the command if the entry holds one of the proposals that the line is about, or nullptr. */
 static const struct client_history_command *command_at(const struct list_query *q, node_id id,
                                                        uint64_t index) {
     const struct node_entry entry = q->cluster->impl->entry(cluster_node(q->cluster, id), index);
-    if (entry.type != NODE_COMMAND) return NULL;
+    if (entry.type != NODE_COMMAND) return nullptr;
     const struct client_history_command *command =
         client_history_command_of(&q->player->history, entry.command);
-    if (command == NULL || statement_denies_all_proposals(&q->line)) return command;
-    return entry.command >= command->first_counted ? command : NULL;
+    if (command == nullptr || statement_denies_all_proposals(&q->line)) return command;
+    return entry.command >= command->first_counted ? command : nullptr;
 }
 
 static void read_log(struct list_query *q) {
@@ -38,7 +38,7 @@ static void read_log(struct list_query *q) {
     memset(q->logged, 0, l->command_count * sizeof q->logged[0]);
     for (uint64_t index = v->last; index > v->snapshot.index; index--) {
         const struct client_history_command *command = command_at(q, q->line.node, index);
-        if (command != NULL) q->logged[command - l->commands] = index;
+        if (command != nullptr) q->logged[command - l->commands] = index;
     }
 }
 
@@ -117,28 +117,28 @@ static void describe(const struct list_query *q, const struct client_history_com
 
 /* ---- one command ---- */
 
-/* Returns NULL if no node has got the line's command. */
+/* Returns nullptr if no node has got the line's command. */
 static const struct client_history_command *find(const struct player *p,
                                                  const struct statement *s) {
     const struct client_history_command *command =
         client_history_command(&p->history, p->scenario, s->name);
-    return command != NULL && command->proposals > 0 ? command : NULL;
+    return command != nullptr && command->proposals > 0 ? command : nullptr;
 }
 
 uint32_t list_condition_count(const struct player *p, const struct statement *s) {
     if (kv_commands_translates(p->simulator->cluster, s)) return kv_commands_count(p, s->name);
-    return find(p, s) != NULL ? find(p, s)->proposals : 0;
+    return find(p, s) != nullptr ? find(p, s)->proposals : 0;
 }
 
 static enum truth evaluate_command(const struct list_query *q) {
     const struct statement *s = &q->line;
     bool holds;
     if (kv_commands_translates(q->cluster, s)) {
-        holds = kv_commands_holds(q->player, s, NULL);
+        holds = kv_commands_holds(q->player, s, nullptr);
         if (!holds && !kv_commands_has_subject(q->player, s)) return TRUTH_NO_SUBJECT;
     } else {
         const struct client_history_command *command = find(q->player, s);
-        if (command == NULL) return TRUTH_NO_SUBJECT;
+        if (command == nullptr) return TRUTH_NO_SUBJECT;
         holds = holds_for(q, command);
     }
     return holds != s->is_negated ? TRUTH_TRUE : TRUTH_FALSE;
@@ -190,7 +190,7 @@ static enum truth search(const struct player *p, const struct statement *s,
     }
     if (truth == TRUTH_TRUE && at->item == 0) truth = TRUTH_NO_SUBJECT; /* The list is empty. */
     if (truth == TRUTH_TRUE) *at = (struct command_cursor){0};
-    else if (is != NULL) describe_command(&q, is);
+    else if (is != nullptr) describe_command(&q, is);
     return truth;
 }
 
@@ -227,13 +227,13 @@ static const struct list_result *update_result(struct player *p, const struct st
         p->list = (struct list_memory){.line = {s->form, s->is_negated, s->name}};
     struct list_result *r = &p->list.nodes[s->node];
     if (r->mark == mark_of(p, s, r->truth)) return r;
-    r->truth = search(p, s, &r->unmet, NULL);
+    r->truth = search(p, s, &r->unmet, nullptr);
     r->mark = mark_of(p, s, r->truth);
     return r;
 }
 
 enum truth list_condition_evaluate(struct player *p, const struct statement *s, struct text *is) {
-    return is != NULL ? search(p, s, &(struct command_cursor){0}, is) : update_result(p, s)->truth;
+    return is != nullptr ? search(p, s, &(struct command_cursor){0}, is) : update_result(p, s)->truth;
 }
 
 /* Returns false if the command still lacks a copy or a commit. */

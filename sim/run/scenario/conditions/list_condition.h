@@ -10,7 +10,7 @@
 #include "base/common/text.h"
 #include "run/scenario/player.h"
 
-/* Evaluates the line, with any `not`. If it is not true, `is` describes the first command that fails it, unless it is NULL. */
+/* Evaluates the line, with any `not`. If it is not true, `is` describes the first command that fails it, unless it is nullptr. */
 enum truth list_condition_evaluate(struct player *p, const struct statement *s, struct text *is);
 /* Sends the local gets that the line needs. REQUIRES: kv_commands_needs_polls(). */
 void list_condition_poll(struct player *p, const struct statement *s);

@@ -9,8 +9,6 @@
 #ifndef GROWTH_H
 #define GROWTH_H
 
-#include <stdbool.h>
-
 #include "base/common/text.h"
 #include "base/common/usage.h"
 

@@ -45,12 +45,12 @@ static struct usage measure(const struct idle_period *idle, node_id id) {
     const struct cluster *c = idle->cluster;
     uint64_t (*allocated_bytes)(void) = idle->player->options->allocated_bytes;
     struct usage u = {0};
-    if (id == 0 && allocated_bytes != NULL && node_facts(c->impl)->shares_heap)
+    if (id == 0 && allocated_bytes != nullptr && node_facts(c->impl)->shares_heap)
         u.amounts[RESOURCE_HEAP] = allocated_bytes();
     if (id == 0 || !c->processes[id].is_alive) return u;
     const struct files *files = c->disk_driver->files(c, id);
-    if (files != NULL) files_measure(files, &u);
-    if (c->driver->measure != NULL) c->driver->measure(c, id, &u);
+    if (files != nullptr) files_measure(files, &u);
+    if (c->driver->measure != nullptr) c->driver->measure(c, id, &u);
     return u;
 }
 

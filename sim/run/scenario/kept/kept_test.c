@@ -17,7 +17,7 @@ static void insert_kept(struct scenario *s, const char *signature, uint32_t seed
     line.name = scenario_add_text(s, signature, strlen(signature));
     line.value = scenario_add_text(s, build_version, strlen(build_version));
     if (s->has_failed) return;
-    for (char *c = s->text + line.name; (c = strchr(c, '"')) != NULL;) *c = '\'';
+    for (char *c = s->text + line.name; (c = strchr(c, '"')) != nullptr;) *c = '\'';
     size_t position = 0;
     for (size_t i = 0; i < s->statement_count; i++)
         if (s->statements[i].form == FORM_TITLE || s->statements[i].form == FORM_REFERENCE)
@@ -37,13 +37,13 @@ void kept_test_make(struct scenario *s, const char *signature, uint32_t seeds) {
 /* The copy shares only its items, which do not change. */
 char *kept_test_text(const struct scenario *s, const char *signature) {
     struct scenario copy = *s;
-    copy.statements = NULL;
-    copy.text = NULL;
+    copy.statements = nullptr;
+    copy.text = nullptr;
     copy.statement_count = copy.statement_capacity = copy.text_size = copy.text_capacity = 0;
     scenario_add_text(&copy, s->text, s->text_size - 1);
     for (size_t i = 0; i < s->statement_count; i++) scenario_add(&copy, &s->statements[i]);
     kept_test_make(&copy, signature, 1);
-    char *text = copy.has_failed ? NULL : scenario_to_text(&copy);
+    char *text = copy.has_failed ? nullptr : scenario_to_text(&copy);
     free(copy.statements);
     free(copy.text);
     return text;
@@ -53,26 +53,26 @@ char *kept_test_text(const struct scenario *s, const char *signature) {
 
 const char *kept_test_signature(const struct scenario *s) {
     const struct statement *kept = scenario_find(s, FORM_KEPT);
-    return kept != NULL ? scenario_text(s, kept->name) : NULL;
+    return kept != nullptr ? scenario_text(s, kept->name) : nullptr;
 }
 
 bool kept_test_covers(const char *beginning, const char *signature) {
     const size_t length = strlen(beginning);
     return strncmp(signature, beginning, length) == 0 &&
-           strchr("/" VARIANT_SEPARATOR, signature[length]) != NULL;
+           strchr("/" VARIANT_SEPARATOR, signature[length]) != nullptr;
 }
 
 bool kept_test_check(const struct scenario *s, enum check_id *out) {
     char name[IGNORED_SIGNATURE_SIZE];
     const char *signature = kept_test_signature(s);
-    if (signature == NULL) return false;
+    if (signature == nullptr) return false;
     snprintf(name, sizeof name, "%.*s", (int)strcspn(signature, "/"), signature);
     return check_find(name, out);
 }
 
 bool scenario_find_subject(const struct scenario *s, enum check_id *out) {
     const struct statement *end = scenario_find(s, FORM_VIOLATION);
-    if (end == NULL) return kept_test_check(s, out);
+    if (end == nullptr) return kept_test_check(s, out);
     *out = (enum check_id)(end->word - 1);
     return true;
 }

@@ -10,10 +10,10 @@
 
 /* Gives the scenario that form, in place of any other ending or line `kept`. A replay runs `seeds` seeds. */
 void kept_test_make(struct scenario *s, const char *signature, uint32_t seeds);
-/* Returns the text of the scenario in that form, to be freed; NULL: there is no memory. */
+/* Returns the text of the scenario in that form, to be freed; nullptr: there is no memory. */
 char *kept_test_text(const struct scenario *s, const char *signature);
 
-/* Returns the signature in the line `kept`, or NULL. That of a test which `keep` could not try is only the name of a
+/* Returns the signature in the line `kept`, or nullptr. That of a test which `keep` could not try is only the name of a
  * check, "aborted" or "unknown". */
 const char *kept_test_signature(const struct scenario *s);
 /* True if the signature is `beginning`, or continues it with further parts or a variant. */

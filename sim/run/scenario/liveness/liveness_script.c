@@ -48,16 +48,16 @@ const char *liveness_script_add(struct liveness_script *s, const struct statemen
     static_assert(GOAL_ROUNDS_MAX == 4, "the error names the limit");
     struct goal_agenda *agenda = &s->agenda;
     switch (finally->form) {
-    case FORM_FINALLY_IDLE: s->is_idle = true; return NULL;
-    case FORM_FINALLY_SLOW: agenda->slow = id; return NULL;
-    case FORM_FINALLY_REMOVE: agenda->removes_leader = true; return NULL;
-    case FORM_FINALLY_AWAY: agenda->away = id; return NULL;
-    case FORM_FINALLY_BURSTS: agenda->has_bursts = true; return NULL;
+    case FORM_FINALLY_IDLE: s->is_idle = true; return nullptr;
+    case FORM_FINALLY_SLOW: agenda->slow = id; return nullptr;
+    case FORM_FINALLY_REMOVE: agenda->removes_leader = true; return nullptr;
+    case FORM_FINALLY_AWAY: agenda->away = id; return nullptr;
+    case FORM_FINALLY_BURSTS: agenda->has_bursts = true; return nullptr;
     default: break;
     }
     if (agenda->round_count == GOAL_ROUNDS_MAX) return "a liveness phase has at most 4 rounds";
     agenda->rounds[agenda->round_count++] = (enum round_kind)(finally->word - 1);
-    return NULL;
+    return nullptr;
 }
 
 static void add(struct scenario *out, enum form form, node_id id, uint8_t word) {

@@ -19,7 +19,7 @@ struct liveness_script {
 
 /* The whole cluster is the live quorum, and it must only settle. */
 void liveness_script_begin(struct liveness_script *s, const struct cluster *c);
-/* Adds a statement `finally`, whose node is `id`. Returns NULL, or why that is impossible. */
+/* Adds a statement `finally`, whose node is `id`. Returns nullptr, or why that is impossible. */
 const char *liveness_script_add(struct liveness_script *s, const struct statement *finally,
                                 node_id id);
 /* Adds the statements `finally` that stand for the agenda. */

@@ -144,13 +144,13 @@ static void continue_numbers(struct player *p) {
 }
 
 void pending_hold_workload(struct player *p) {
-    if (scenario_find(p->scenario, FORM_FINALLY_WORKLOAD) == NULL) return;
+    if (scenario_find(p->scenario, FORM_FINALLY_WORKLOAD) == nullptr) return;
     while (queue_remove(&p->simulator->cluster->queue, event_key(EVENT_CLIENT, 0))) continue;
 }
 
 void pending_release_workload(struct player *p) {
     struct cluster *c = p->simulator->cluster;
-    if (!c->is_liveness_phase && scenario_find(p->scenario, FORM_FINALLY_WORKLOAD) != NULL)
+    if (!c->is_liveness_phase && scenario_find(p->scenario, FORM_FINALLY_WORKLOAD) != nullptr)
         client_begin(c);
     continue_numbers(p);
 }
@@ -163,7 +163,7 @@ void pending_release(struct player *p) {
     continue_numbers(p);
     for (size_t i = 0; i < p->next; i++) {
         struct statement s = p->scenario->statements[i];
-        if (!statement_has(&s, TRAIT_PENDING) || player_resolve(p, &s) != NULL) continue;
+        if (!statement_has(&s, TRAIT_PENDING) || player_resolve(p, &s) != nullptr) continue;
         if (s.form == FORM_CLIENT) restore_client(p, &s);
         else restore_event(p, &s, timers_us);
     }

@@ -31,7 +31,7 @@ static const char *const former_patterns[FORM_COUNT] = {
 
 const char *scenario_migrate_pattern(enum form form, const char *words) {
     const char *former = former_patterns[form];
-    const bool is_former = former != NULL && strncmp(words, former, strcspn(former, " ")) == 0;
+    const bool is_former = former != nullptr && strncmp(words, former, strcspn(former, " ")) == 0;
     return is_former ? former : grammar_table[form].pattern;
 }
 
@@ -48,11 +48,11 @@ static void migrate_expected_panic(struct scenario *s, const char *title) {
                     {"server: a linearizable read lacks a value", CHECK_LINEARIZABLE_READS},
                     {"server: two leaders in one term", CHECK_ELECTION_SAFETY}};
     const struct statement *end = scenario_find(s, FORM_VIOLATION);
-    if (end == NULL || end->word != CHECK_PANIC + 1) return;
+    if (end == nullptr || end->word != CHECK_PANIC + 1) return;
     /* A verdict whose check is off is still a panic. */
     const check_set enabled = check_list_read(s);
     for (size_t i = 0; i < sizeof verdicts / sizeof verdicts[0]; i++)
-        if (strstr(title, verdicts[i].words) != NULL && (enabled & check_bit(verdicts[i].check)))
+        if (strstr(title, verdicts[i].words) != nullptr && (enabled & check_bit(verdicts[i].check)))
             s->statements[end - s->statements].word = (uint8_t)(verdicts[i].check + 1);
 }
 
@@ -136,7 +136,7 @@ static bool read_subject(const char *text, const char *subject, struct symptom *
 static struct symptom find_symptom(const char *title, unsigned long kept_by) {
     for (size_t i = 0; i < sizeof corrections / sizeof corrections[0]; i++) {
         const struct correction *c = &corrections[i];
-        if (kept_by >= c->release || strstr(title, c->words) == NULL) continue;
+        if (kept_by >= c->release || strstr(title, c->words) == nullptr) continue;
         for (const char *at = title; *at != 0; at++) {
             struct symptom symptom = {.kind = c->symptom, .reason = c->reason};
             if (read_subject(at, c->subject, &symptom)) return symptom;
@@ -158,10 +158,10 @@ static bool has_comment(const struct scenario *s, const char *beginning) {
  * title, and all count as those of 0.5.0, because nothing distinguishes the two. */
 static bool find_release(const struct scenario *s, const char *title, unsigned long *out) {
     const struct statement *kept = scenario_find(s, FORM_KEPT);
-    if (kept != NULL) {
+    if (kept != nullptr) {
         const char *version = scenario_text(s, kept->value);
         if (strncmp(version, "0.", 2) != 0) return false;
-        *out = strtoul(version + 2, NULL, 10);
+        *out = strtoul(version + 2, nullptr, 10);
         return true;
     }
     *out = RELEASE_0_5;
@@ -182,7 +182,7 @@ static void migrate_kept_test(struct scenario *s, const char *title) {
 
 void scenario_migrate(struct scenario *s) {
     const struct statement *line = scenario_find(s, FORM_TITLE);
-    const char *title = line != NULL ? scenario_text(s, line->name) : "";
+    const char *title = line != nullptr ? scenario_text(s, line->name) : "";
     migrate_expected_panic(s, title);
     migrate_kept_test(s, title);
 }

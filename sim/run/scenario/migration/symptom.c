@@ -7,7 +7,7 @@
 #include "run/seed/run.h"
 
 static bool is_step_of(const struct cluster *c, node_id id) {
-    return c->record.effects != NULL && c->record.node == id && c->processes[id].is_alive;
+    return c->record.effects != nullptr && c->record.node == id && c->processes[id].is_alive;
 }
 
 static bool is_step_in_term(const struct cluster *c, const struct symptom *s) {
@@ -79,7 +79,7 @@ static bool asks_early(const struct simulator *simulator, const struct symptom *
         const struct promise *p = &f->u.promise;
         if (p->type != PROMISE_VOTE || p->candidate != s->node) continue;
         const struct node_view *v = durable_view(c, s->node);
-        if (v != NULL && (v->term < p->term || (v->term == p->term && v->vote != s->node)))
+        if (v != nullptr && (v->term < p->term || (v->term == p->term && v->vote != s->node)))
             return true;
     }
     return false;

@@ -7,7 +7,7 @@
 
 uint8_t packet_type(const struct cluster *c, const struct packet *p) {
     char text[256];
-    if (c->impl->describe == NULL) return 0;
+    if (c->impl->describe == nullptr) return 0;
     c->impl->describe(p->bytes, p->size, text, sizeof text);
     return reader_find_word(argument_types, text, strcspn(text, " "));
 }

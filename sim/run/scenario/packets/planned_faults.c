@@ -18,7 +18,7 @@ const char *planned_faults_add(struct planned_faults *planned, const struct clus
                                                                .nth = s->nth == 0 ? 1 : s->nth,
                                                                .after = network_newest(&c->network),
                                                                .time_us = time_us};
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the slot of the fault's packet, or 0 if that has not left yet. */

@@ -23,7 +23,7 @@ struct planned_faults {
     } faults[PLANNED_FAULTS_MAX];
 };
 
-/* Returns NULL, or why the fault cannot be planned. */
+/* Returns nullptr, or why the fault cannot be planned. */
 const char *planned_faults_add(struct planned_faults *planned, const struct cluster *c,
                                const struct statement *s, uint64_t time_us);
 /* Delays the packets that have left since the last call. Returns true if the caller must perform `out` on one of

@@ -27,20 +27,20 @@ const char *const argument_types[] = {"",
                                       "timeout-now",
                                       "read-index",
                                       "read-index-reply",
-                                      NULL};
-const char *const argument_roles[] = {"", "follower", "pre-candidate", "candidate", "leader", NULL};
+                                      nullptr};
+const char *const argument_roles[] = {"", "follower", "pre-candidate", "candidate", "leader", nullptr};
 /* In the order of enum kv_result. */
-static const char *const results[] = {"", "pending", "ok", "mismatch", "refused", "unknown", NULL};
+static const char *const results[] = {"", "pending", "ok", "mismatch", "refused", "unknown", nullptr};
 /* In the order of enum round_kind. */
 static const char *const event_words[] = {"",         "timer",      "sync", "snapshot",
-                                          "continue", "disconnect", NULL};
+                                          "continue", "disconnect", nullptr};
 /* These are in the order of enum client_wait. */
-static const char *const wait_words[] = {"", "open", "command", "read", "earlier-command", NULL};
-static const char *const rounds[] = {"", "isolation", "cut", "restart", "transfer", "calm", NULL};
-static const char *const any_words[] = {"", "any", NULL};
+static const char *const wait_words[] = {"", "open", "command", "read", "earlier-command", nullptr};
+static const char *const rounds[] = {"", "isolation", "cut", "restart", "transfer", "calm", nullptr};
+static const char *const any_words[] = {"", "any", nullptr};
 /* In the order of enum crash_kind, and of enum relation. */
-static const char *const crash_kinds[] = {"", "power-loss", "kill", NULL};
-static const char *const relations[] = {"", "==", "!=", ">=", "<=", ">", "<", NULL};
+static const char *const crash_kinds[] = {"", "power-loss", "kill", nullptr};
+static const char *const relations[] = {"", "==", "!=", ">=", "<=", ">", "<", nullptr};
 
 /* ---- fields ---- */
 
@@ -66,7 +66,7 @@ static bool read_node(struct reader *r, const struct argument *a, struct stateme
         return argument_read_node(r, a->what, FIELD(node_id, a, s));
     if (argument_read_nodes(r, a->what, &s->node)) return true;
     /* Nodes in braces need the field `set`, which a configuration has taken. */
-    if (*r->at != '{' || strstr(grammar_table[s->form].pattern, " SET") != NULL) return false;
+    if (*r->at != '{' || strstr(grammar_table[s->form].pattern, " SET") != nullptr) return false;
     s->node = SCENARIO_LISTED;
     return argument_read_set(r, a->what, &s->set, &s->set_aliases);
 }
@@ -212,7 +212,7 @@ bool argument_read_time(struct reader *r, uint64_t *out) {
     const uint64_t max_us = UINT64_MAX / 4;
     reader_skip_blanks(r);
     const char *begin = r->at, *end = setting_parse_time(begin, max_us, out);
-    if (end != NULL) {
+    if (end != nullptr) {
         r->at = end;
         return true;
     }
@@ -276,7 +276,7 @@ static bool read_word(struct reader *r, const struct argument *a, struct stateme
     size_t length = reader_word_length(r->at);
     uint8_t word = reader_find_word(a->words, r->at, length);
     if (word == 0) {
-        for (uint8_t i = 1; a->words[i] != NULL; i++) reader_suggest(r, a->words[i]);
+        for (uint8_t i = 1; a->words[i] != nullptr; i++) reader_suggest(r, a->words[i]);
         return reader_expect(r, a->what);
     }
     r->at += length;
@@ -287,7 +287,7 @@ static bool read_word(struct reader *r, const struct argument *a, struct stateme
 /* A relation needs no blank after it, so the longer ones come first in their list. */
 static bool read_relation(struct reader *r, const struct argument *a, struct statement *s) {
     reader_skip_blanks(r);
-    for (uint8_t i = 1; a->words[i] != NULL; i++) {
+    for (uint8_t i = 1; a->words[i] != nullptr; i++) {
         reader_suggest(r, a->words[i]);
         if (strncmp(r->at, a->words[i], strlen(a->words[i])) != 0) continue;
         r->at += strlen(a->words[i]);
@@ -383,9 +383,9 @@ static bool read_setting(struct reader *r, const struct argument *a, struct stat
 static bool read_value(struct reader *r, const struct argument *a, struct statement *s) {
     reader_skip_blanks(r);
     const char *end = r->at;
-    for (; *end != 0 && strchr(" \t#", *end) == NULL; end++) {
+    for (; *end != 0 && strchr(" \t#", *end) == nullptr; end++) {
         bool is_quote = *end == '"' && (end == r->at || end[-1] == '+' || end[-1] == '>');
-        if (is_quote && strchr(end + 1, '"') != NULL) end = strchr(end + 1, '"');
+        if (is_quote && strchr(end + 1, '"') != nullptr) end = strchr(end + 1, '"');
     }
     size_t length = (size_t)(end - r->at);
     if (length == 0) return reader_expect(r, a->what);
@@ -410,35 +410,35 @@ static bool read_amount(struct reader *r, const struct argument *a, struct state
 /* ---- the table ---- */
 
 const struct argument argument_table[] = {
-    {"NODE", offsetof(struct statement, node), "a node such as n2", NULL, read_node, print_node,
+    {"NODE", offsetof(struct statement, node), "a node such as n2", nullptr, read_node, print_node,
      is_set_byte},
-    {"SOURCE", offsetof(struct statement, source), "a node such as n1", NULL, read_node, print_node,
+    {"SOURCE", offsetof(struct statement, source), "a node such as n1", nullptr, read_node, print_node,
      is_set_byte},
-    {"SET", offsetof(struct statement, set), "a set of nodes such as {n1 n2}", NULL, read_set,
+    {"SET", offsetof(struct statement, set), "a set of nodes such as {n1 n2}", nullptr, read_set,
      print_set, has_members},
-    {"OTHER", offsetof(struct statement, other), "a set of nodes such as {n3 n4}", NULL, read_set,
+    {"OTHER", offsetof(struct statement, other), "a set of nodes such as {n3 n4}", nullptr, read_set,
      print_set, has_members},
-    {"FROM", offsetof(struct statement, set), "a node or a set of nodes", NULL, read_set,
+    {"FROM", offsetof(struct statement, set), "a node or a set of nodes", nullptr, read_set,
      print_ends, has_members},
-    {"TO", offsetof(struct statement, other), "a node or a set of nodes", NULL, read_set,
+    {"TO", offsetof(struct statement, other), "a node or a set of nodes", nullptr, read_set,
      print_ends, has_members},
-    {"LABEL", offsetof(struct statement, name), "a new name such as old", NULL, read_label,
+    {"LABEL", offsetof(struct statement, name), "a new name such as old", nullptr, read_label,
      print_text, is_set_word},
-    {"NODES", offsetof(struct statement, set), "nodes such as n4 n5", NULL, read_new_nodes,
+    {"NODES", offsetof(struct statement, set), "nodes such as n4 n5", nullptr, read_new_nodes,
      print_new_nodes, is_set_long},
-    {"COUNT", offsetof(struct statement, count), "a number", NULL, read_count, print_count,
+    {"COUNT", offsetof(struct statement, count), "a number", nullptr, read_count, print_count,
      is_set_long},
-    {"NTH", offsetof(struct statement, nth), "a number from 1 on", NULL, read_nth, print_nth,
+    {"NTH", offsetof(struct statement, nth), "a number from 1 on", nullptr, read_nth, print_nth,
      is_set_word},
-    {"SIZE", offsetof(struct statement, size), "a number of nodes such as 5 or 3..7", NULL,
+    {"SIZE", offsetof(struct statement, size), "a number of nodes such as 5 or 3..7", nullptr,
      read_size, print_size, is_set_long},
-    {"RATE", offsetof(struct statement, rate), "a rate such as 100/s", NULL, read_rate, print_rate,
+    {"RATE", offsetof(struct statement, rate), "a rate such as 100/s", nullptr, read_rate, print_rate,
      is_set_long},
-    {"TIME", offsetof(struct statement, time_us), "a time such as 50ms", NULL, read_time,
+    {"TIME", offsetof(struct statement, time_us), "a time such as 50ms", nullptr, read_time,
      print_time, is_set_long},
-    {"TIMES", offsetof(struct statement, least_us), "a time, or a range such as 20ms..50ms", NULL,
+    {"TIMES", offsetof(struct statement, least_us), "a time, or a range such as 20ms..50ms", nullptr,
      read_times, print_times, is_set_long},
-    {"PERCENT", offsetof(struct statement, share), "a probability such as 20%", NULL, read_percent,
+    {"PERCENT", offsetof(struct statement, share), "a probability such as 20%", nullptr, read_percent,
      print_percent, is_set_long},
     {"TYPE", offsetof(struct statement, word), "a type of packet such as append", argument_types,
      read_word, print_word, is_set_byte},
@@ -455,74 +455,74 @@ const struct argument argument_table[] = {
      event_words, read_word, print_word, is_set_byte},
     {"WAIT", offsetof(struct statement, word), "open, command, read or earlier-command", wait_words,
      read_word, print_word, is_set_byte},
-    {"REDIRECTED", offsetof(struct statement, has_option), "redirected", NULL, read_option,
+    {"REDIRECTED", offsetof(struct statement, has_option), "redirected", nullptr, read_option,
      print_option, is_set_byte},
     {"POINT", offsetof(struct statement, word), "save, send, apply, answer or end",
      action_point_names, read_word, print_word, is_set_byte},
     {"OPTION", offsetof(struct statement, word), "pre-vote, check-quorum, lease or batch-max",
      action_option_names, read_word, print_word, is_set_byte},
-    {"CHECK", offsetof(struct statement, word), "a check of 'raftsim list checks'", NULL,
+    {"CHECK", offsetof(struct statement, word), "a check of 'raftsim list checks'", nullptr,
      read_check, print_check, is_set_byte},
-    {"JOINT", offsetof(struct statement, has_option), "joint", NULL, read_option, print_option,
+    {"JOINT", offsetof(struct statement, has_option), "joint", nullptr, read_option, print_option,
      is_set_byte},
-    {"STEADY", offsetof(struct statement, has_option), "steady", NULL, read_option, print_option,
+    {"STEADY", offsetof(struct statement, has_option), "steady", nullptr, read_option, print_option,
      is_set_byte},
-    {"GARBAGE", offsetof(struct statement, has_option), "garbage", NULL, read_option, print_option,
+    {"GARBAGE", offsetof(struct statement, has_option), "garbage", nullptr, read_option, print_option,
      is_set_byte},
-    {"MACHINE", offsetof(struct statement, has_option), "machine", NULL, read_option, print_option,
+    {"MACHINE", offsetof(struct statement, has_option), "machine", nullptr, read_option, print_option,
      is_set_byte},
-    {"SHORT", offsetof(struct statement, has_option), "short", NULL, read_option, print_option,
+    {"SHORT", offsetof(struct statement, has_option), "short", nullptr, read_option, print_option,
      is_set_byte},
-    {"QUOTED", offsetof(struct statement, name), "a text in quotes", NULL, read_quoted,
+    {"QUOTED", offsetof(struct statement, name), "a text in quotes", nullptr, read_quoted,
      print_quoted, is_set_word},
-    {"ANSWER", offsetof(struct statement, value), "a text in quotes", NULL, read_quoted,
+    {"ANSWER", offsetof(struct statement, value), "a text in quotes", nullptr, read_quoted,
      print_quoted, is_set_word},
-    {"COMMAND", offsetof(struct statement, name), "a command such as \"x=1\"", NULL, read_command,
+    {"COMMAND", offsetof(struct statement, name), "a command such as \"x=1\"", nullptr, read_command,
      print_text, is_set_word},
-    {"SESSION", offsetof(struct statement, value), "a session such as s1", NULL, read_name,
+    {"SESSION", offsetof(struct statement, value), "a session such as s1", nullptr, read_name,
      print_text, is_set_word},
-    {"READ", offsetof(struct statement, value), "a read such as r1", NULL, read_name, print_text,
+    {"READ", offsetof(struct statement, value), "a read such as r1", nullptr, read_name, print_text,
      is_set_word},
-    {"SETTING", offsetof(struct statement, name), "a setting of 'raftsim list settings'", NULL,
+    {"SETTING", offsetof(struct statement, name), "a setting of 'raftsim list settings'", nullptr,
      read_setting, print_text, is_set_word},
-    {"NAME", offsetof(struct statement, name), "an option that the node declares", NULL, read_name,
+    {"NAME", offsetof(struct statement, name), "an option that the node declares", nullptr, read_name,
      print_text, is_set_word},
-    {"OPERATION", offsetof(struct statement, name), "an operation that the store declares", NULL,
+    {"OPERATION", offsetof(struct statement, name), "an operation that the store declares", nullptr,
      read_name, print_text, is_set_word},
     {"SIGNATURE", offsetof(struct statement, value), "a signature of 'raftsim list ignorable'",
-     NULL, read_value, print_text, is_set_word},
-    {"VALUE", offsetof(struct statement, value), "a value", NULL, read_value, print_text,
+     nullptr, read_value, print_text, is_set_word},
+    {"VALUE", offsetof(struct statement, value), "a value", nullptr, read_value, print_text,
      is_set_word},
-    {"AMOUNT", offsetof(struct statement, value), "a value", NULL, read_amount, print_text,
+    {"AMOUNT", offsetof(struct statement, value), "a value", nullptr, read_amount, print_text,
      is_set_word},
-    {"KEY", offsetof(struct statement, key), "a key such as k1", NULL, argument_read_key,
+    {"KEY", offsetof(struct statement, key), "a key such as k1", nullptr, argument_read_key,
      argument_print_key, is_set_word},
-    {"WATCH", offsetof(struct statement, watch), "a watch such as w1", NULL, argument_read_watch,
+    {"WATCH", offsetof(struct statement, watch), "a watch such as w1", nullptr, argument_read_watch,
      argument_print_watch, is_set_word},
-    {"WRITTEN", offsetof(struct statement, written), "a value such as v1", NULL,
+    {"WRITTEN", offsetof(struct statement, written), "a value such as v1", nullptr,
      argument_read_written, argument_print_written, is_set_long},
-    {"STORED", offsetof(struct statement, stored), "a value such as v1 or absent", NULL,
+    {"STORED", offsetof(struct statement, stored), "a value such as v1 or absent", nullptr,
      argument_read_stored, argument_print_stored, is_set_long},
-    {"REVISION", offsetof(struct statement, word), "a revision such as 7, newest or newest-2", NULL,
+    {"REVISION", offsetof(struct statement, word), "a revision such as 7, newest or newest-2", nullptr,
      argument_read_revision, argument_print_revision, is_set_byte},
     {"RESULT", offsetof(struct statement, word), "pending, ok, mismatch, refused or unknown",
      results, read_word, print_word, is_set_byte},
-    {"NAMES", 0, "names", NULL, argument_read_names, argument_print_names, argument_has_items},
+    {"NAMES", 0, "names", nullptr, argument_read_names, argument_print_names, argument_has_items},
     {"COMMANDS", offsetof(struct statement, name),
-     "commands such as \"x=1\" \"y=2\", or a range such as \"x=1\"..\"x=9\"", NULL,
+     "commands such as \"x=1\" \"y=2\", or a range such as \"x=1\"..\"x=9\"", nullptr,
      argument_read_commands, argument_print_commands, is_set_word},
-    {"SHARES", 0, "faults such as loss 2%", NULL, argument_read_shares, argument_print_shares,
+    {"SHARES", 0, "faults such as loss 2%", nullptr, argument_read_shares, argument_print_shares,
      argument_has_items},
-    {"ENTRY", 0, "an entry as term/index, such as 2/4", NULL, argument_read_entry,
+    {"ENTRY", 0, "an entry as term/index, such as 2/4", nullptr, argument_read_entry,
      argument_print_entries, argument_has_items},
-    {"ENTRIES", 0, "an entry as term/index, such as 2/4", NULL, argument_read_entries,
+    {"ENTRIES", 0, "an entry as term/index, such as 2/4", nullptr, argument_read_entries,
      argument_print_entries, argument_has_items},
     {0},
 };
 
 const struct argument *argument_find(const char *pattern, size_t length) {
-    for (const struct argument *a = argument_table; a->name != NULL; a++)
+    for (const struct argument *a = argument_table; a->name != nullptr; a++)
         if (strlen(a->name) == length && memcmp(a->name, pattern, length) == 0) return a;
     assert(false);
-    return NULL;
+    return nullptr;
 }

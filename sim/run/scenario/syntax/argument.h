@@ -9,7 +9,7 @@ struct argument {
     const char *name;         /* As patterns have it. */
     size_t offset;            /* The offset of its field in struct statement. */
     const char *what;         /* The expected value, in words. */
-    const char *const *words; /* The words that are allowed, from 1 on; the list ends with NULL. */
+    const char *const *words; /* The words that are allowed, from 1 on; the list ends with nullptr. */
     bool (*read)(struct reader *r, const struct argument *a, struct statement *s);
     void (*print)(const struct scenario *scenario, const struct argument *a,
                   const struct statement *s, struct text *out);

@@ -61,7 +61,7 @@ static bool read_range(struct reader *r, struct statement *s) {
     while (first[prefix] != 0 && first[prefix] == last[prefix]) prefix++;
     while (prefix > 0 && isdigit((unsigned char)first[prefix - 1])) prefix--;
     const ull from = strtoull(first + prefix, &suffix, 10);
-    const ull to = strtoull(last + prefix, NULL, 10);
+    const ull to = strtoull(last + prefix, nullptr, 10);
     const int width = (int)(suffix - first) - prefix;
     snprintf(name, sizeof name, "%.*s%0*llu%s", prefix, first, width, to, suffix);
     if (!isdigit((unsigned char)first[prefix]) || from >= to || strcmp(name, last) != 0)
@@ -127,7 +127,7 @@ void argument_print_names(const struct scenario *scenario, const struct argument
 #define NAME_IF_FAULT(name) (name),
 #define NAME_IF(name, kind, ...) NAME_IF_##kind(name)
 #define FAULT_NAME(label, ...) NAME_IF(__VA_ARGS__, )
-const char *const argument_faults[] = {"", CHOICE_ROWS(FAULT_NAME) NULL};
+const char *const argument_faults[] = {"", CHOICE_ROWS(FAULT_NAME) nullptr};
 
 bool argument_read_percent(struct reader *r, uint64_t *out) {
     static const char what[] = "a probability such as 2%";
@@ -149,7 +149,7 @@ static bool read_share(struct reader *r, struct scenario_item *item) {
     snprintf(word, sizeof word, "%.*s", (int)length, r->at);
     const char *name = name_migrate_choice(word);
     if (reader_find_word(argument_faults, name, strlen(name)) == 0) {
-        for (uint8_t i = 1; argument_faults[i] != NULL; i++) reader_suggest(r, argument_faults[i]);
+        for (uint8_t i = 1; argument_faults[i] != nullptr; i++) reader_suggest(r, argument_faults[i]);
         return reader_expect(r, "a fault such as loss, crash or partition");
     }
     item->name = scenario_add_text(r->scenario, name, strlen(name));

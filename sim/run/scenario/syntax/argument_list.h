@@ -6,7 +6,7 @@
 
 struct argument;
 
-/* The names that `faults` accepts, from place 1 on; the list ends with NULL. */
+/* The names that `faults` accepts, from place 1 on; the list ends with nullptr. */
 extern const char *const argument_faults[];
 
 /* Reads a probability such as 2%. */

@@ -69,7 +69,7 @@ bool argument_read_set(struct reader *r, const char *what, node_set *ids, alias_
 
 bool argument_read_new_name(struct reader *r, const char *what, text_id *out) {
     /* Some statements have these words in the place of a node. */
-    static const char *const reserved[] = {"", "any", "none", "learner", NULL};
+    static const char *const reserved[] = {"", "any", "none", "learner", nullptr};
     reader_skip_blanks(r);
     const size_t length = name_length(r->at);
     if (length == 0 || is_id(r->at)) return reader_expect(r, what);

@@ -62,7 +62,7 @@ static const char *const translations[][2] = {
 
 bool loose_word_is_in(const char *word, const char *text) {
     const size_t length = strlen(word);
-    for (const char *at = text; length > 0 && (at = strstr(at, word)) != NULL; at++)
+    for (const char *at = text; length > 0 && (at = strstr(at, word)) != nullptr; at++)
         if ((at == text || at[-1] == ' ') && (at[length] == 0 || at[length] == ' ')) return true;
     return false;
 }
@@ -77,7 +77,7 @@ bool loose_word_is_filler(const char *word) {
 static bool has_meaning(const char *word) {
     for (size_t i = 0; i < sizeof translations / sizeof translations[0]; i++)
         if (loose_word_is_in(word, translations[i][1])) return true;
-    for (const struct grammar_row *row = grammar_words; row->pattern != NULL; row++)
+    for (const struct grammar_row *row = grammar_words; row->pattern != nullptr; row++)
         if (loose_word_is_in(word, row->example)) return true;
     for (int form = 0; form < FORM_COUNT; form++)
         if (loose_word_is_in(word, grammar_table[form].pattern)) return true;
@@ -123,8 +123,8 @@ static const char *take_word(const char *at, struct text *t) {
     const bool is_quote = *at == '"' || *at == '\'';
     const char *end = is_quote                   ? strchr(at + 1, *at)
                       : *at == '{' || *at == '[' ? strpbrk(at, "}]")
-                                                 : NULL;
-    if (end != NULL) {
+                                                 : nullptr;
+    if (end != nullptr) {
         text_add(t, is_quote ? "\"" : "{");
         for (at++; at < end; at++) {
             if (!is_quote && is_digit(*at) && !isalnum((unsigned char)at[-1])) text_add(t, "n");

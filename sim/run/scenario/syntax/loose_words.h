@@ -3,7 +3,6 @@
 #ifndef LOOSE_WORDS_H
 #define LOOSE_WORDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

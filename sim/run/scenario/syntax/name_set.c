@@ -18,7 +18,7 @@ static bool grow(struct name_set *set, const struct scenario *s) {
     enum { CAPACITY_MIN = 16 };
     struct name_set larger = {.count = set->count, .capacity = 2 * set->capacity + CAPACITY_MIN};
     larger.names = calloc(larger.capacity, sizeof larger.names[0]);
-    if (larger.names == NULL) return false;
+    if (larger.names == nullptr) return false;
     for (size_t i = 0; i < set->capacity; i++)
         if (set->names[i] != 0) *place_of(&larger, s, set->names[i]) = set->names[i];
     free(set->names);

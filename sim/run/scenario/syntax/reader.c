@@ -34,7 +34,7 @@ static bool is_of_word(char c) { return isalnum((unsigned char)c) || c == '-' ||
 
 size_t reader_word_length(const char *at) {
     size_t length = 0;
-    while (at[length] != 0 && strchr(" \t#{}()=,", at[length]) == NULL) length++;
+    while (at[length] != 0 && strchr(" \t#{}()=,", at[length]) == nullptr) length++;
     return length == 0 && *at != 0 ? 1 : length;
 }
 
@@ -155,11 +155,11 @@ uint32_t reader_explain(const struct reader *r, const char *meant, struct text *
         text_add(out, "%s", r->complaint);
         return (uint32_t)(r->complaint_at - r->line) + 1;
     }
-    const char *quote = *r->furthest == '"' ? strchr(r->furthest + 1, '"') : NULL;
+    const char *quote = *r->furthest == '"' ? strchr(r->furthest + 1, '"') : nullptr;
     const size_t length =
-        quote != NULL ? (size_t)(quote + 1 - r->furthest) : reader_word_length(r->furthest);
+        quote != nullptr ? (size_t)(quote + 1 - r->furthest) : reader_word_length(r->furthest);
     /* Such a character may be invisible, or look like the expected one. */
-    for (const char *at = r->furthest; quote == NULL && at < r->furthest + length; at++) {
+    for (const char *at = r->furthest; quote == nullptr && at < r->furthest + length; at++) {
         if ((unsigned char)*at < 0x80) continue;
         text_add(out, "the character U+%04X is not valid here; statements are written in ASCII",
                  text_code_point(at));
@@ -180,7 +180,7 @@ uint32_t reader_explain(const struct reader *r, const char *meant, struct text *
 /* ---- parts of several kinds of arguments ---- */
 
 uint8_t reader_find_word(const char *const *words, const char *word, size_t length) {
-    for (uint8_t i = 1; words[i] != NULL; i++)
+    for (uint8_t i = 1; words[i] != nullptr; i++)
         if (strlen(words[i]) == length && memcmp(words[i], word, length) == 0) return i;
     return 0;
 }

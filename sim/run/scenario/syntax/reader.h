@@ -57,7 +57,7 @@ size_t reader_word_length(const char *at);
 /* Digits, at most `max`. False, noting `what`: there are none, or the number is too high. */
 bool reader_number(struct reader *r, uint64_t max, const char *what, uint64_t *out);
 
-/* Returns the place of a word in a list that ends with NULL, from 1; 0: it is not there. */
+/* Returns the place of a word in a list that ends with nullptr, from 1; 0: it is not there. */
 uint8_t reader_find_word(const char *const *words, const char *word, size_t length);
 /* Reads a node that exists. */
 bool reader_node(struct reader *r, const char *what, node_id *out);

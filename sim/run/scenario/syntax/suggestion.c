@@ -78,17 +78,17 @@ static bool take_any(struct fit *f, const char *list) {
     return f->used != before;
 }
 
-/* Takes a time, and with `after` the word before it. Returns NULL if there is none. */
+/* Takes a time, and with `after` the word before it. Returns nullptr if there is none. */
 static const char *take_time(struct fit *f, const char *after) {
-    for (uint32_t i = after != NULL; i < f->words->count; i++) {
+    for (uint32_t i = after != nullptr; i < f->words->count; i++) {
         const char *word = f->words->items[i];
         if (!is_free(f, i) || !isdigit((unsigned char)*word)) continue;
-        if (after != NULL && !loose_word_is_in(f->words->items[i - 1], after)) continue;
+        if (after != nullptr && !loose_word_is_in(f->words->items[i - 1], after)) continue;
         if (!accepts(f, argument_find("TIME", 4), word)) continue;
-        f->used |= after != NULL ? 3u << (i - 1) : 1u << i;
+        f->used |= after != nullptr ? 3u << (i - 1) : 1u << i;
         return word;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* The words of the pattern come first, so that no argument takes one of them. */
@@ -114,8 +114,8 @@ static void take_keywords(struct fit *f) {
 static uint32_t join_words(const struct fit *f, const struct argument *a, uint32_t i,
                            struct text *out) {
     const char *pattern = f->row->pattern;
-    const bool is_only_node = strcmp(a->name, "NODE") == 0 && strstr(pattern, "SOURCE") == NULL &&
-                              strstr(pattern, "ROLE") == NULL;
+    const bool is_only_node = strcmp(a->name, "NODE") == 0 && strstr(pattern, "SOURCE") == nullptr &&
+                              strstr(pattern, "ROLE") == nullptr;
     const bool is_set = is_only_node || loose_word_is_in(a->name, "SET OTHER");
     const bool is_list = a->offset == 0 || strcmp(a->name, "COMMANDS") == 0;
     uint32_t count = 0;
@@ -146,7 +146,7 @@ static bool repair_word(const struct fit *f, const struct argument *a, const cha
         if (applies[i] && accepts(f, a, out->out)) return true;
     }
     *out = text_begin(out->out, out->size);
-    for (size_t i = 1; a->words != NULL && a->words[i] != NULL && out->length == 0; i++)
+    for (size_t i = 1; a->words != nullptr && a->words[i] != nullptr && out->length == 0; i++)
         if (loose_word_likeness(word, a->words[i], strlen(a->words[i])) != LIKENESS_NONE)
             text_add(out, "%s", a->words[i]);
     return out->length > 0;
@@ -163,11 +163,11 @@ static bool has_free_set(const struct fit *f) {
 static bool has_other_role(const struct fit *f, const struct argument *a, uint32_t i) {
     const char *word = f->words->items[i], *before = i > 0 ? f->words->items[i - 1] : "";
     if (strcmp(a->name, "TIMES") == 0) return strcmp(before, "for") == 0;
-    if (strcmp(a->name, "READ") == 0) return strpbrk(word, "0123456789") == NULL;
+    if (strcmp(a->name, "READ") == 0) return strpbrk(word, "0123456789") == nullptr;
     if (f->first_to != 0) return false;
     if (f->form == FORM_RECONFIGURE) return word[0] != '{' && has_free_set(f);
     const bool is_sender =
-        loose_word_is_in(a->name, "SOURCE FROM") || strstr(f->row->pattern, "->") != NULL;
+        loose_word_is_in(a->name, "SOURCE FROM") || strstr(f->row->pattern, "->") != nullptr;
     return is_sender && loose_word_is_in(before, "to -> =>");
 }
 
@@ -180,7 +180,7 @@ static bool take_argument(struct fit *f, const struct argument *a, bool may_repa
         const char *word = f->words->items[i];
         if (!is_free(f, i) || has_other_role(f, a, i)) continue;
         if (loose_word_is_filler(word) && strcmp(a->name, "RELATION") != 0) continue;
-        if (is_setting && config_find(word) == NULL) continue;
+        if (is_setting && config_find(word) == nullptr) continue;
         uint32_t count = join_words(f, a, i, &t);
         const bool is_exact = count == 0 && accepts(f, a, word);
         if (count == 0) count = is_exact || (may_repair && repair_word(f, a, word, &t));
@@ -189,7 +189,7 @@ static bool take_argument(struct fit *f, const struct argument *a, bool may_repa
         f->used |= ((1u << count) - 1) << i;
         const bool is_weak = may_repair || (!is_setting && accepts(f, a, "anything"));
         f->points += is_weak ? POINTS_WEAK : POINTS_ARGUMENT;
-        if (is_setting || a->words != NULL) f->points += POINTS_FIRST_WORD;
+        if (is_setting || a->words != nullptr) f->points += POINTS_FIRST_WORD;
         /* "n2 is a follower" and "kill n2" need no verb. */
         const bool names_form = loose_word_is_in(a->name, "ROLE CRASH") && f->form != FORM_STOP;
         if (names_form && f->guesses == 1 && f->form != FORM_CRASH_BEFORE) f->guesses = 0;
@@ -220,7 +220,7 @@ static void add_implied(struct fit *f, const struct argument *a, struct text *ou
         text_add(out, "n1");
     } else if (is_first_node && is_request) {
         text_add(out, "leader");
-    } else if (loose_word_is_in(a->name, "OTHER TO") && strstr(f->row->pattern, "->") == NULL) {
+    } else if (loose_word_is_in(a->name, "OTHER TO") && strstr(f->row->pattern, "->") == nullptr) {
         text_add(out, "rest");
     } else if (strcmp(a->name, "READ") == 0) {
         add_read(f, out);
@@ -239,10 +239,10 @@ static void add_option(struct fit *f, const char *at, struct text *out) {
         text_add(&t, " ");
         if (isupper((unsigned char)*at)) {
             const struct argument *a = argument_find(at, length);
-            if (!take_argument(&trial, a, a->words != NULL, &t)) return;
+            if (!take_argument(&trial, a, a->words != nullptr, &t)) return;
         } else {
             const bool is_implied = f->form == FORM_RECONFIGURE && strncmp(at, "via ", 4) == 0 &&
-                                    strchr(out->out, '{') != NULL;
+                                    strchr(out->out, '{') != nullptr;
             if (take_like(&trial, at, length, LIKENESS_MEANING) == LIKENESS_NONE && !is_implied)
                 return;
             text_add(&t, "%.*s", (int)length, at);
@@ -266,7 +266,7 @@ static void add_pattern(struct fit *f, struct text *out) {
             const bool is_given = take_argument(f, a, false, out) || take_argument(f, a, true, out);
             if (!is_given) add_implied(f, a, out);
             if (f->first_to == 0) {
-                f->first = is_given ? a : NULL;
+                f->first = is_given ? a : nullptr;
                 f->first_from = from;
                 f->first_to = out->length;
             }
@@ -291,13 +291,13 @@ static void add_condition(struct fit *f, bool is_expected, struct text *out) {
     f->points += is_expected || waits ? POINTS_WEAK : POINTS_IMPLIED;
     f->guesses -= fails;
     text_add(out, "%s %s", waits ? "run until" : "expect", is_negated ? "not " : "");
-    const char *hold = waits ? NULL : take_time(f, "for"), *time = take_time(f, NULL);
+    const char *hold = waits ? nullptr : take_time(f, "for"), *time = take_time(f, nullptr);
     take_any(f, "within");
     add_pattern(f, out);
-    if (lasts && hold == NULL) hold = time, time = NULL;
-    if (lasts && (waits || (hold == NULL && !f->reader->is_manual))) f->guesses++;
-    if (time != NULL) text_add(out, " within %s", time);
-    if (hold != NULL) text_add(out, " for %s", hold);
+    if (lasts && hold == nullptr) hold = time, time = nullptr;
+    if (lasts && (waits || (hold == nullptr && !f->reader->is_manual))) f->guesses++;
+    if (time != nullptr) text_add(out, " within %s", time);
+    if (hold != nullptr) text_add(out, " for %s", hold);
 }
 
 /* A fault "for 2s" becomes `run`, and the statement that ends the fault. A role may move to another node
@@ -312,7 +312,7 @@ static void add_end_of_fault(struct fit *f, const struct statement *s, const cha
         !(is_of_links || ((is_crash || s->form == FORM_PAUSE) && !has_role)))
         return;
     const char *time = take_time(f, "for");
-    if (time == NULL) return;
+    if (time == nullptr) return;
     if (is_of_links) text_add(out, "run %s\nheal\n", time);
     else
         text_add(out, "run %s\n%s %.*s\n", time, is_crash ? "restart" : "resume",
@@ -323,8 +323,8 @@ static void add_end_of_fault(struct fit *f, const struct statement *s, const cha
 static void add_further_lines(struct fit *f, const char *line, struct text *out) {
     const int points = f->points;
     const bool is_partition = f->form == FORM_PARTITION;
-    const bool repeats = f->first != NULL && (is_partition || strcmp(f->first->name, "NODE") == 0);
-    while (repeats && f->row->kind == KIND_ACTION && strstr(f->row->pattern, "SOURCE") == NULL) {
+    const bool repeats = f->first != nullptr && (is_partition || strcmp(f->first->name, "NODE") == 0);
+    while (repeats && f->row->kind == KIND_ACTION && strstr(f->row->pattern, "SOURCE") == nullptr) {
         char value[LINE_SIZE];
         struct text t = text_begin(value, sizeof value);
         if (!take_argument(f, f->first, false, &t)) break;
@@ -353,16 +353,16 @@ static int write_form(struct fit f, enum form form, struct text *out) {
     const bool is_expected =
         !is_check && take_like(&f, "expect", strlen("expect"), LIKENESS_MEANING) != LIKENESS_NONE;
     if (is_expected && !is_condition) return 0;
-    const char *at = take_time(&f, "at"), *time = at != NULL ? at : take_time(&f, "after");
-    if (time != NULL && f.row->kind == KIND_HEAD) return 0;
-    if (time != NULL)
-        text_add(is_condition ? out : &t, "%s %s%s", at != NULL ? "at" : "after", time,
+    const char *at = take_time(&f, "at"), *time = at != nullptr ? at : take_time(&f, "after");
+    if (time != nullptr && f.row->kind == KIND_HEAD) return 0;
+    if (time != nullptr)
+        text_add(is_condition ? out : &t, "%s %s%s", at != nullptr ? "at" : "after", time,
                  is_condition ? "\n" : " ");
     if (is_condition) add_condition(&f, is_expected, &t);
     else add_pattern(&f, &t);
     struct statement s = {0};
     if (f.guesses > 0 || t.is_cut || !f.read(reader_of(&f, line), &s) || s.form != form) return 0;
-    if (statement_conflict(&s) != NULL) return 0;
+    if (statement_conflict(&s) != nullptr) return 0;
     if (f.reader->is_manual ? statement_needs_time(&s) : form == FORM_HOLD) return 0;
     text_add(out, "%s  # %s%s\n", line, s.is_negated ? "not: " : "", f.row->meaning);
     const size_t length = out->length;
@@ -391,7 +391,7 @@ static bool add_loop(const struct fit *f, const char *line, struct text *out) {
     text_add(&t, "%s\"%s%s%.*s\"..\"%s%s%s", before, prefix, from, (int)strcspn(suffix, "\""),
              suffix, prefix, to, suffix);
     struct statement s = {0};
-    if (!t.is_cut && strchr(suffix, '$') == NULL && f->read(reader_of(f, range), &s))
+    if (!t.is_cut && strchr(suffix, '$') == nullptr && f->read(reader_of(f, range), &s))
         text_add(out, "%s\n", range);
     return true;
 }

@@ -10,7 +10,7 @@ static const char *compare_logs(const struct cluster *a, const struct cluster *b
         struct node_entry f = b->impl->entry(cluster_node(b, id), i);
         if (memcmp(&e, &f, sizeof e) != 0) return "log";
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool same_snapshot(const struct node_snapshot *a, const struct node_snapshot *b) {
@@ -35,7 +35,7 @@ const char *same_state_difference(const struct cluster *a, const struct cluster 
     const struct process *p = &a->processes[id], *q = &b->processes[id];
     if (p->is_alive != q->is_alive) return "being alive";
     if (!same_disk(&a->disks[id], &b->disks[id])) return "disk";
-    if (!p->is_alive) return NULL;
+    if (!p->is_alive) return nullptr;
     if (!same_view(&p->view, &q->view)) return "view";
     if (p->applied != q->applied || p->state != q->state) return "state machine";
     if (p->durable != q->durable) return "durable writes";

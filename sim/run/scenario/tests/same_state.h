@@ -4,7 +4,7 @@
 
 #include "cluster/world/cluster.h"
 
-/* In what the node differs: view, log, disk, state machine, durable writes; NULL: in nothing. */
+/* In what the node differs: view, log, disk, state machine, durable writes; nullptr: in nothing. */
 const char *same_state_difference(const struct cluster *a, const struct cluster *b, node_id id);
 
 #endif

@@ -61,7 +61,7 @@ static void reflect(struct observer *self, const struct cluster *c, const struct
     /* As in a recording: what a paused machine does not do is no action. */
     if (action->type == ACTION_PAUSE || action->type == ACTION_RESUME) return;
     cluster_run(m->simulator.cluster, action->at_us);
-    if (player_do(&m->player, &s->statements[0]) != NULL) {
+    if (player_do(&m->player, &s->statements[0]) != nullptr) {
         differ(m, action, action->node, "capability to do it");
         return;
     }
@@ -73,7 +73,7 @@ static void reflect(struct observer *self, const struct cluster *c, const struct
         return;
     for (node_id id = 1; id <= cluster_count(c); id++) {
         const char *what = same_state_difference(c, m->simulator.cluster, id);
-        if (what == NULL || (action->type != ACTION_CORRUPT && is_corrupted_next(c, id))) continue;
+        if (what == nullptr || (action->type != ACTION_CORRUPT && is_corrupted_next(c, id))) continue;
         differ(m, action, id, what);
         return;
     }
@@ -110,7 +110,7 @@ static struct cluster_config draw(const struct pair *p, enum profile profile, ui
     struct choice_probabilities probabilities;
     profile_draw(&request, seed, &config, &probabilities);
     config.links = seed % 2 == 0 ? LINKS_DATAGRAMS : LINKS_TCP;
-    choices_random(choices, seed, &probabilities, NULL);
+    choices_random(choices, seed, &probabilities, nullptr);
     return config;
 }
 
@@ -185,7 +185,7 @@ Test(actions, observers_change_nothing) {
     for (uint64_t seed = 1; seed <= 200; seed++) {
         run_both(&pair, PROFILE_SWARM, seed, 300);
         uint64_t digest = pair.simulator.cluster->digest;
-        pair.simulator.cluster->observer = NULL;
+        pair.simulator.cluster->observer = nullptr;
         run_alone(&pair, PROFILE_SWARM, seed, 300);
         cr_assert(pair.simulator.cluster->digest == digest, "seed %llu", (unsigned long long)seed);
         pair.simulator.cluster->observer = &pair.mirror.observer;
@@ -235,7 +235,7 @@ Test(actions, of_the_naive_node) {
 Test(slow, actions_of_the_mutants) {
     for (size_t i = 0; i < mutant_count; i++) {
         static struct pair pair;
-        if (mutant_table[i].stepped_name == NULL) continue;
+        if (mutant_table[i].stepped_name == nullptr) continue;
         open_pair(&pair, node_find(mutant_table[i].stepped_name));
         for (uint64_t seed = 1; seed <= 50; seed++) run_both(&pair, PROFILE_SWARM, seed, 300);
         close_pair(&pair);

@@ -18,7 +18,7 @@ static struct play_result play(const char *head, const char *lines) {
     snprintf(text, sizeof text, "%s%s\n", head, lines);
     cr_assert(scenario_parse(text, strlen(text), &s, &errors), "%s: %s", lines,
               errors.items[0].text);
-    if (simulator.cluster == NULL) cr_assert(simulator_new(&simulator, &node_raft, CHECK_ALL));
+    if (simulator.cluster == nullptr) cr_assert(simulator_new(&simulator, &node_raft, CHECK_ALL));
     scenario_play(&player, &simulator, &s, &options, &result);
     scenario_free(&s);
     return result;
@@ -52,7 +52,7 @@ static void write_example(enum form form, const char *const *spelling, struct te
     struct statement line = read_line(&s, "", grammar_table[form].example);
     const struct statement set = read_line(&s, "settle ", spelling[2]),
                            other = read_line(&s, "settle ", spelling[3]);
-    const bool has_set = strstr(grammar_table[form].pattern, "SET") != NULL;
+    const bool has_set = strstr(grammar_table[form].pattern, "SET") != nullptr;
     line.source = read_line(&s, "crash ", spelling[0]).node;
     line.node = read_line(&s, "crash ", spelling[has_set || form == FORM_LET ? 0 : 1]).node;
     line.set = set.set;
@@ -73,8 +73,8 @@ static struct play_result play_example(enum form form, size_t spelling, bool is_
     struct text t = text_begin(lines, sizeof lines);
     text_add(&t, is_down ? "crash n2\n" : "");
     write_example(form, spellings[spelling], &t);
-    char *session = form == FORM_OPEN ? strstr(lines, "s1") : NULL;
-    if (session != NULL) session[1] = '2';
+    char *session = form == FORM_OPEN ? strstr(lines, "s1") : nullptr;
+    if (session != nullptr) session[1] = '2';
     if (form == FORM_HOLD) text_add(&t, "\nsettle");
     else if (strncmp(lines, "finally", 7) == 0 || strncmp(lines, "outside", 7) == 0)
         text_add(&t, "\nliveness");

@@ -78,7 +78,7 @@ Test(circumstances, each_event_is_met_by_its_nodes_only) {
 static void draw(uint64_t seed, struct cluster_config *config, struct choices *choices) {
     struct campaign campaign = {.request = PROFILE_REQUEST_DEFAULT};
     campaign_set_node(&campaign, simulator.cluster->impl);
-    campaign_draw(&campaign, seed, NULL, config, choices);
+    campaign_draw(&campaign, seed, nullptr, config, choices);
 }
 
 /* Otherwise a new finding could become a known one merely by being saved as a scenario. */
@@ -97,7 +97,7 @@ Test(circumstances, a_recording_has_those_of_its_run) {
             recorder.keeps_liveness = true;
             simulator.cluster->observer = &recorder.observer;
             run_execute(&simulator, &config, &choices, &result);
-            simulator.cluster->observer = NULL;
+            simulator.cluster->observer = nullptr;
             recorder_end(&recorder, simulator.cluster, -1);
             const struct circumstances *copy = play(&s);
             cr_expect_eq(copy->voter_counts, result.circumstances.voter_counts);

@@ -28,7 +28,7 @@ static uint64_t comment(const char *lines, const struct violation *violation) {
     simulator.cluster->observer = &commenter.observer;
     scenario_play(&player, &simulator, &scenario, &options, &result);
     cr_assert_eq(result.outcome, PLAY_PASSED, "%s", result.text);
-    if (violation != NULL) commenter_cite(&commenter, violation);
+    if (violation != nullptr) commenter_cite(&commenter, violation);
     commenter_end(&commenter);
     simulator_free(&simulator);
     return result.steps;
@@ -47,7 +47,7 @@ TestSuite(commenter, .fini = free_scenario);
 #define ELECT "timeout n1\nsettle\n"
 
 Test(commenter, a_commit_stands_before_a_later_election) {
-    comment(ELECT "propose n1 \"x=1\"\ndeliver all\ntimeout n3\nsettle", NULL);
+    comment(ELECT "propose n1 \"x=1\"\ndeliver all\ntimeout n3\nsettle", nullptr);
     expect_comment(5, "n1 leads term 1, n1 commits up to 1");
     expect_comment(1, "n1 commits up to 2, n1 steps down, n3 leads term 2, n3 commits up to 3");
 }
@@ -55,7 +55,7 @@ Test(commenter, a_commit_stands_before_a_later_election) {
 Test(commenter, applies_replace_commits_below_level_2) {
     comment("set observe role\n" ELECT "propose n1 \"x=1\"\npropose n1 \"x=2\"\nsettle\n"
             "heartbeat n1\nsettle",
-            NULL);
+            nullptr);
     expect_comment(3, "n2 n3 apply up to 1, n1 applies up to 3");
     expect_comment(1, "n2 n3 apply up to 3");
 }
@@ -63,7 +63,7 @@ Test(commenter, applies_replace_commits_below_level_2) {
 Test(commenter, snapshots_and_lost_writes_are_noted) {
     comment("set disk manual\nisolate n3\n" ELECT "snapshot n1\nheal\nheartbeat n1\nsettle\n"
             "propose n1 \"x=1\"\ncrash n1",
-            NULL);
+            nullptr);
     expect_comment(6, "n1 compacts up to 1");
     expect_comment(3, "n3 restores the snapshot at 1");
     expect_comment(1, "n1 loses 1 write");
@@ -73,7 +73,7 @@ Test(commenter, snapshots_and_lost_writes_are_noted) {
 Test(commenter, a_long_comment_loses_its_middle) {
     comment("cluster 21\npartition {n1} {n12 n13 n14 n15 n16 n17 n18 n19 n20 n21}\n" ELECT
             "snapshot n1\nheal\nheartbeat n1\nsettle",
-            NULL);
+            nullptr);
 #define RESTORES(id) "n" #id " restores the snapshot at 1"
     expect_comment(
         1, RESTORES(12) ", " RESTORES(13) ", " RESTORES(14) ", " RESTORES(15) ", ..., " RESTORES(
@@ -83,7 +83,7 @@ Test(commenter, a_long_comment_loses_its_middle) {
 /* Goal: each cited step is named at the one statement that has it, and a crash, which is no step, by
  * the step before it. Method: `timeout` is the steps 1 and 2, and `settle` ends at `settled`. */
 Test(commenter, cited_steps_are_named_at_their_statements) {
-    uint64_t settled = comment(ELECT "crash n2", NULL);
+    uint64_t settled = comment(ELECT "crash n2", nullptr);
     struct violation v = {.is_found = true, .step = settled + 1};
     violation_add_evidence(&v, 2, 1, "the last step of timeout");
     violation_add_evidence(&v, 3, 2, "the first step of settle");

@@ -30,7 +30,7 @@ static void load_coverings(void) {
         struct covering *s = &coverings[covering_count];
         s->path = files.paths[i] + strlen(SCENARIOS) + 1;
         cr_assert(scenario_load(files.paths[i], &s->scenario, stderr));
-        if (scenario_find(&s->scenario, FORM_COVERS) != NULL) covering_count++;
+        if (scenario_find(&s->scenario, FORM_COVERS) != nullptr) covering_count++;
         else scenario_free(&s->scenario);
     }
     cr_assert(covering_count > 0);
@@ -52,11 +52,11 @@ static bool passes(struct covering *s) {
     return crash_trap_call(play, s, SECONDS_MAX) == 0 && s->result.outcome == PLAY_PASSED;
 }
 
-/* The rule that the n-th name of a scenario means; NULL: there is none. */
+/* The rule that the n-th name of a scenario means; nullptr: there is none. */
 static struct node_mark *find_rule(const char *name) {
     for (struct node_mark *m = node_raft.marks(); m->name[0] != 0; m++)
         if (strcmp(m->name, name) == 0) return m;
-    return NULL;
+    return nullptr;
 }
 
 static bool covers(const struct covering *s, const char *rule) {
@@ -80,17 +80,17 @@ Test(covers, reach_the_rules_that_they_cover) {
         for (uint32_t j = 0; j < line->item_count; j++) {
             const char *name = scenario_text(&s->scenario, items[j].name);
             const struct node_mark *m = find_rule(name);
-            cr_expect(m != NULL, "%s covers '%s', which is no rule of raft/mark.h", s->path, name);
-            if (m != NULL) cr_expect(m->count > 0, "%s never reaches %s", s->path, name);
+            cr_expect(m != nullptr, "%s covers '%s', which is no rule of raft/mark.h", s->path, name);
+            if (m != nullptr) cr_expect(m->count > 0, "%s never reaches %s", s->path, name);
         }
     }
 }
 
 /* Rules that no scenario covers, each with the reason. */
-static const char *const uncovered[] = {NULL};
+static const char *const uncovered[] = {nullptr};
 
 static bool is_uncovered(const char *rule) {
-    for (size_t i = 0; uncovered[i] != NULL; i++)
+    for (size_t i = 0; uncovered[i] != nullptr; i++)
         if (strcmp(uncovered[i], rule) == 0) return true;
     return false;
 }

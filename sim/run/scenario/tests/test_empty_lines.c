@@ -11,7 +11,7 @@
 
 struct example {
     const char *lines;
-    const char *says; /* A part of the explanation; NULL: the lines pass. */
+    const char *says; /* A part of the explanation; nullptr: the lines pass. */
 };
 
 static struct play_result play(const char *text, const struct play_options *options,
@@ -22,7 +22,7 @@ static struct play_result play(const char *text, const struct play_options *opti
     struct scenario_errors errors;
     struct play_result result;
     struct node_problem problem;
-    if (simulator.cluster == NULL)
+    if (simulator.cluster == nullptr)
         cr_assert(simulator_new(&simulator, node_with_machine(&node_raft, "kv", "", &problem),
                                 CHECK_ALL));
     cr_assert(scenario_parse(text, strlen(text), &s, &errors), "%s\n%s", errors.items[0].text,
@@ -37,8 +37,8 @@ static struct play_result play(const char *text, const struct play_options *opti
 static enum form check(const char *lines, const char *says) {
     enum form last;
     const struct play_result r = play(lines, &(struct play_options){.seed = 1}, &last);
-    cr_expect_eq(r.outcome, says == NULL ? PLAY_PASSED : PLAY_UNMET, "%s\n: %s", lines, r.text);
-    if (says != NULL) cr_expect(strstr(r.text, says) != NULL, "%s\n: %s", lines, r.text);
+    cr_expect_eq(r.outcome, says == nullptr ? PLAY_PASSED : PLAY_UNMET, "%s\n: %s", lines, r.text);
+    if (says != nullptr) cr_expect(strstr(r.text, says) != nullptr, "%s\n: %s", lines, r.text);
     return last;
 }
 
@@ -110,8 +110,8 @@ Test(empty_lines, no_condition_waits_for_what_was_always_true) {
         static const char *const ways[][3] = {
             {"expect", "within 1s", "write 'for' instead of 'within'"},
             {"run until", "", "write 'expect CONDITION for TIME'"},
-            {"expect", "", NULL},
-            {"expect", "within 1s for 1us", NULL}};
+            {"expect", "", nullptr},
+            {"expect", "within 1s for 1us", nullptr}};
         for (size_t way = 0; way < sizeof ways / sizeof ways[0]; way++) {
             char lines[256];
             struct text t = text_begin(lines, sizeof lines);
@@ -137,22 +137,22 @@ Test(empty_lines, no_condition_waits_for_what_was_always_true) {
 
 Test(empty_lines, a_wait_is_legal_once_its_condition_was_false) {
     static const struct example examples[] = {
-        {LED "let old = leader\ncrash old\nexpect not leader old within 1s", NULL},
-        {LED "crash n1\nrun until not role n1 leader\nrun until no leader", NULL},
-        {LED "crash n1\nrestart n1\nexpect alive n1 within 1s", NULL},
-        {LED WRITE "snapshot n1\nexpect not log n1 has \"x=1\" within 1s", NULL},
+        {LED "let old = leader\ncrash old\nexpect not leader old within 1s", nullptr},
+        {LED "crash n1\nrun until not role n1 leader\nrun until no leader", nullptr},
+        {LED "crash n1\nrestart n1\nexpect alive n1 within 1s", nullptr},
+        {LED WRITE "snapshot n1\nexpect not log n1 has \"x=1\" within 1s", nullptr},
         /* It was false only within one statement. */
         {"mode manual\ntimeout n1\nsettle\nrun until not role n2 candidate", NEVER},
         {"mode manual\ntimeout n1\nsettle\nrun until waiting n2 -> n1 0\nrun until not waiting n2 "
          "-> n1 1",
-         NULL},
-        {"liveness\nexpect not role all candidate within 1s", NULL},
+         nullptr},
+        {"liveness\nexpect not role all candidate within 1s", nullptr},
         {"mode manual\nelect n1\ntick n1 until not leader n2", "write 'expect' after the actions"},
         /* These were true since their subject exists. */
-        {LED "propose n2 \"x=1\"\nexpect refused \"x=1\" within 1s", NULL},
+        {LED "propose n2 \"x=1\"\nexpect refused \"x=1\" within 1s", nullptr},
         {LED "let b = follower\nexpect commit b >= 1 within 1s\nexpect commit b != 0 within 1s",
-         NULL},
-        {"spare n4\n" LED "read n4 r1\nexpect not read r1 pending within 1s", NULL},
+         nullptr},
+        {"spare n4\n" LED "read n4 r1\nexpect not read r1 pending within 1s", nullptr},
         {LED "let b = follower\nexpect not role b leader within 1s", NEVER},
         {LED "let b = follower\nexpect applied b nothing within 1s", NEVER},
         {LED "let b = follower\nexpect commit b < 5 within 1s", NEVER},
@@ -162,14 +162,14 @@ Test(empty_lines, a_wait_is_legal_once_its_condition_was_false) {
         {"isolate n3\nlet b = n3\nexpect log b empty within 1s", NEVER},
         {"expect not commit leader >= 5 within 1s", NEVER},
         /* The seed decides whether a cluster has left these states. */
-        {LED "expect role n2 follower within 1s\nexpect snapshot n1 == n2 within 1s", NULL},
-        {"spare n4\n" LED "expect writes n4 0 within 1s", NULL},
-        {"set observe calls\nrun 1s\nexpect converged within 1s", NULL},
-        {"faults loss 1%\n" LED "run until alive all\nrun until not down n1", NULL},
+        {LED "expect role n2 follower within 1s\nexpect snapshot n1 == n2 within 1s", nullptr},
+        {"spare n4\n" LED "expect writes n4 0 within 1s", nullptr},
+        {"set observe calls\nrun 1s\nexpect converged within 1s", nullptr},
+        {"faults loss 1%\n" LED "run until alive all\nrun until not down n1", nullptr},
         {"faults loss 1%\n" LED "run until not role n3 leader", NEVER},
         {"expect role n2 follower within 1s", NEVER},
         {"start n1 term 1 log 1/1\nexpect log n1 1/1 within 1s", NEVER},
-        {"faults swarm\ntimeout n1\nrun until alive all", NULL},
+        {"faults swarm\ntimeout n1\nrun until alive all", nullptr},
         {LED "let b = follower\nexpect term b <= 5 within 1s", NEVER},
         {"isolate n3\nlet b = n3\nexpect commit b 0 within 1s", NEVER},
         {"isolate n3\nlet b = n3\nexpect term b 0 within 1s", NEVER},
@@ -206,16 +206,16 @@ Test(empty_lines, not_needs_the_node_and_the_request) {
         {SKIPPED("propose n1 \"x=1\"", "reply \"x=1\" \"ok\""), NOTHING},
         {SKIPPED("read n1 r1", "read r1 served"), NOTHING "the read was not requested"},
         /* These test something. */
-        {LED "expect not alive candidate for 1s", NULL},
-        {LED "crash n1\nexpect not role n1 leader\nexpect not leader n1", NULL},
-        {LED "crash n1\nexpect not term all > 5", NULL},
+        {LED "expect not alive candidate for 1s", nullptr},
+        {LED "crash n1\nexpect not role n1 leader\nexpect not leader n1", nullptr},
+        {LED "crash n1\nexpect not term all > 5", nullptr},
         {LED "crash n1\nexpect not term all > 0", "n2 is in term 1"},
         {LED "crash all\nexpect not term all > 5", NOTHING "n1 is down"},
-        {"expect not commit leader > 5 for 1s", NULL},
+        {"expect not commit leader > 5 for 1s", nullptr},
         {"expect not commit leader >= 1 for 1s", "after 0."},
         {"set check-quorum on\n" LED
          "isolate all\nexpect not commit leader > 5 for 1s\nexpect no leader",
-         NULL},
+         nullptr},
         {"set check-quorum on\n" LED "isolate all\nexpect commit leader < 5 for 1s",
          "s, there is no leader"},
     };
@@ -247,32 +247,32 @@ Test(empty_lines, an_earlier_success_meets_no_line_but_fails_one_with_not) {
         {TWICE "expect committed \"x=1\"", LAST},
         {TWICE "expect applied n2 has \"x=1\"", LAST},
         {TWICE "expect log n2 has \"x=1\"", LAST},
-        {TWICE "expect log n1 has \"x=1\"\nexpect applied n2 \"x=1\"", NULL},
+        {TWICE "expect log n1 has \"x=1\"\nexpect applied n2 \"x=1\"", nullptr},
         {TWICE "expect not acknowledged \"x=1\"", EACH},
         {TWICE "expect not committed \"x=1\"", EACH},
         {TWICE "expect not applied n2 has \"x=1\"", EACH},
         {TWICE "expect not log n2 has \"x=1\"", EACH},
         {LED WRITE WRITE "expect acknowledged all within 1s\nexpect applied all has all within 1s",
-         NULL},
+         nullptr},
         /* The first proposal succeeds only after the second one is made. */
         {LED "propose n1 \"x=1\"\npropose n2 \"x=1\"\nrun until acknowledged all\nexpect committed "
              "all\nexpect log n1 has all",
-         NULL},
+         nullptr},
         {LED WRITE "propose n2 \"x=1\"\nexpect acknowledged all within 1s", LAST},
         {LED WRITE
          "propose n2 \"x=1\"\nexpect refused all\nexpect acknowledged all\nexpect log n1 has all",
-         NULL},
+         nullptr},
         {TWICE "expect not refused all\nexpect acknowledged all", LAST},
         /* It was applied, but not acknowledged. */
         {"mode manual\nelect n1\nsettle\npropose n1 \"x=1\"\ndeliver all\ncrash n1 before "
          "answer\nsettle\npropose n2 \"x=1\"\nexpect committed all",
          LAST},
-        {LED "propose n2 \"x=1\"\npropose n1 \"x=1\"\nexpect not refused \"x=1\"", NULL},
-        {OVERWRITTEN "propose n2 \"x=1\"\nexpect not lost \"x=1\"", NULL},
+        {LED "propose n2 \"x=1\"\npropose n1 \"x=1\"\nexpect not refused \"x=1\"", nullptr},
+        {OVERWRITTEN "propose n2 \"x=1\"\nexpect not lost \"x=1\"", nullptr},
         {OVERWRITTEN "propose n3 \"x=1\"\nexpect lost \"x=1\"", LAST},
         {RETRIED
          "expect committed \"x=1\"\nexpect applied n1 has \"x=1\"\nrun until acknowledged \"x=1\"",
-         NULL},
+         nullptr},
         {RETRIED "expect acknowledged \"x=1\"", LAST},
         {LED WRITE "isolate n2\n" WRITE "expect not applied n2 has all", EACH},
         /* The second proposal succeeds only after the third has started over. */
@@ -288,17 +288,17 @@ Test(empty_lines, all_omits_no_command) {
     static const struct example examples[] = {
         {LED WRITE "propose n1 c0.1 \"x=2\"\nexpect applied all has all within 1s\nexpect applied "
                    "n1 \"x=1\" \"x=2\"",
-         NULL},
+         nullptr},
         {LED WRITE "propose n2 c0.1 \"x=2\"\npropose n1 \"x=2\"\nexpect committed all within 1s",
          "c0.1 was refused"},
         {LED "propose n1 c0.1\npropose n2 c0.1025\nexpect refused all", "c0.1 was accepted"},
         {LED "propose n1 c0.1\nrun 100ms\npropose n1 c0.1025\nexpect log n2 has all", "n2 holds"},
         {"mode manual\nstart n1 term 1 log 1/1=c0.1\nexpect log n1 has c0.1\nexpect not log n2 has "
          "c0.1",
-         NULL},
+         nullptr},
         {"mode manual\nstart n1 term 1 log 1/1=c0.1025\nstart n2 term 2 log 2/1=c0.1\nexpect not "
          "log n2 has c0.1025",
-         NULL},
+         nullptr},
     };
     CHECK_ALL_OF(examples);
 }
@@ -345,7 +345,7 @@ Test(empty_lines, a_list_is_evaluated_again_after_each_change) {
          "tick n2 until not log n1 has \"a\" \"b\"",
          "it is entry"},
         {LED "propose n1 \"x=1\"..\"x=3\"\nexpect applied all has \"x=3\" \"x=1\" within 1s for 1s",
-         NULL},
+         nullptr},
     };
     CHECK_ALL_OF(examples);
 }

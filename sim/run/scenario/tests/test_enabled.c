@@ -29,7 +29,7 @@ static void parse(struct scenario *s, const char *text) {
 
 /* ---- all of it can be done ---- */
 
-/* Plays the scenario and then that line. NULL, or why the state does not allow the line. */
+/* Plays the scenario and then that line. nullptr, or why the state does not allow the line. */
 static const char *try_line(const struct scenario *s, const char *line,
                             struct play_result *result) {
     static const struct play_options options = {.seed = 1};
@@ -65,7 +65,7 @@ static void walk(const char *head, uint64_t seed, uint32_t length) {
             print(&list, &list.statements[j], line, sizeof line);
             if (list.statements[j].form == FORM_PROPOSE && list.statements[j].value != 0) continue;
             const char *problem = try_line(&s, line, &result);
-            cr_assert(problem == NULL, "seed %llu, action %u: %s: %s", (unsigned long long)seed, i,
+            cr_assert(problem == nullptr, "seed %llu, action %u: %s: %s", (unsigned long long)seed, i,
                       line, problem);
         }
         size_t chosen = random_next(&seed) % list.statement_count;
@@ -137,11 +137,11 @@ static void record_seed(uint64_t seed, struct scenario *out) {
     struct recorder recorder;
     struct run_result result;
     profile_draw(&request, seed, &config, &probabilities);
-    choices_random(&choices, seed, &probabilities, NULL);
+    choices_random(&choices, seed, &probabilities, nullptr);
     recorder_begin(&recorder, out, "A recorded run", simulator.cluster->impl->name, &config);
     simulator.cluster->observer = &recorder.observer;
     run_execute(&simulator, &config, &choices, &result);
-    simulator.cluster->observer = NULL;
+    simulator.cluster->observer = nullptr;
     recorder_end(&recorder, simulator.cluster, -1);
 }
 

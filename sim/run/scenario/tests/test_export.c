@@ -36,7 +36,7 @@ static struct cluster_config draw(enum profile profile, uint64_t seed, struct ch
     struct cluster_config config;
     struct choice_probabilities probabilities;
     profile_draw(&request, seed, &config, &probabilities);
-    choices_random(choices, seed, &probabilities, NULL);
+    choices_random(choices, seed, &probabilities, nullptr);
     return config;
 }
 
@@ -59,14 +59,14 @@ static void record_seed(enum profile profile, uint64_t seed, bool keeps_liveness
     recorder.keeps_liveness = keeps_liveness;
     original.cluster->observer = &recorder.observer;
     run_execute(&original, &config, &choices, result);
-    original.cluster->observer = NULL;
+    original.cluster->observer = nullptr;
     bool is_failed = result->outcome == RUN_VIOLATED;
     recorder_end(&recorder, original.cluster, is_failed ? (int)result->violation.check : -1);
 }
 
 /* The scenario after it was printed and read. */
 static void reread(struct scenario *s) {
-    char *text = NULL;
+    char *text = nullptr;
     size_t size = 0;
     struct scenario_errors errors;
     FILE *file = open_memstream(&text, &size);
@@ -101,7 +101,7 @@ Test(export, runs_of_all_profiles_end_in_the_same_state) {
             play_copy(&s, (enum profile)profile, seed);
             for (node_id id = 1; id <= cluster_count(original.cluster); id++) {
                 const char *what = same_state_difference(original.cluster, copy.cluster, id);
-                cr_assert(what == NULL, "profile %s, seed %llu: n%u differs in its %s",
+                cr_assert(what == nullptr, "profile %s, seed %llu: n%u differs in its %s",
                           profile_table[profile].name, (unsigned long long)seed, id, what);
             }
             scenario_free(&s);
@@ -143,7 +143,7 @@ Test(export, nodes_start_with_the_same_wall_clocks, .fini = close_both) {
         recorder_begin(&recorder, &s, "A start", "noting", &config);
         original.cluster->observer = &recorder.observer;
         cluster_reset(original.cluster, &config, &choices);
-        original.cluster->observer = NULL;
+        original.cluster->observer = nullptr;
         recorder_end(&recorder, original.cluster, -1);
         memcpy(recorded_us, first_wall_us, sizeof recorded_us);
         cr_assert(config.nodes == 1 || recorded_us[1] != recorded_us[2]);
@@ -182,7 +182,7 @@ Test(export, later_jumps_do_not_change_the_start, .fini = close_both) {
 Test(slow, exported_violations_fire_again) {
     for (size_t i = 0; i < mutant_count; i++) {
         uint32_t found = 0;
-        if (mutant_table[i].stepped_name == NULL) continue;
+        if (mutant_table[i].stepped_name == nullptr) continue;
         open_both(node_find(mutant_table[i].stepped_name));
         for (uint64_t seed = 1; seed <= 200 && found < 5; seed++) {
             struct scenario s;

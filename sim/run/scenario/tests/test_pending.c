@@ -53,7 +53,7 @@ static char *record_seed(struct simulator *s, uint64_t seed, struct run_result *
     profile_draw(&request, seed, &config, &probabilities);
     config.warm_up = 0;
     needs_apply(impl, &config);
-    choices_random(&choices, seed, &probabilities, NULL);
+    choices_random(&choices, seed, &probabilities, nullptr);
     recorder_begin(&recorder, &scenario, "A seed", impl->name, &config);
     recorder.is_exact = true;
     transcribe(&original, s->cluster, &recorder.observer);
@@ -69,7 +69,7 @@ static void replay_text(struct simulator *s, const char *text, struct play_resul
     static struct scenario_errors errors;
     struct scenario scenario;
     cr_assert(scenario_parse(text, strlen(text), &scenario, &errors), "%s", errors.items[0].text);
-    transcribe(&repeated, s->cluster, NULL);
+    transcribe(&repeated, s->cluster, nullptr);
     scenario_play(&player, s, &scenario, &(struct play_options){.seed = 1}, out);
     scenario_free(&scenario);
 }

@@ -21,7 +21,7 @@ static struct play_result play(const char *text, const struct play_options *opti
     cr_assert(scenario_parse(text, strlen(text), &s, &errors), "%u:%u: %s\n%s",
               errors.items[0].line, errors.items[0].column, errors.items[0].text, text);
     struct node_problem problem;
-    if (simulator.cluster == NULL)
+    if (simulator.cluster == nullptr)
         cr_assert(simulator_new(&simulator, node_with_machine(&node_raft, "kv", "", &problem),
                                 CHECK_ALL));
     scenario_play(&player, &simulator, &s, options, &result);

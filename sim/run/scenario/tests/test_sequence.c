@@ -17,7 +17,7 @@ static void play_file(struct simulator *s, const char *path, struct sequence_wat
     sequence_watch_begin(watch);
     s->cluster->observer = &watch->observer;
     scenario_play(&player, s, &scenario, &options, &result);
-    s->cluster->observer = NULL;
+    s->cluster->observer = nullptr;
     scenario_free(&scenario);
 }
 

@@ -121,7 +121,7 @@ Test(suggestion, every_action_is_found_with_its_words_out_of_order) {
         if (grammar_table[form].kind != KIND_ACTION) continue;
         snprintf(text, sizeof text, "cluster 9\nmode %s\nthe%s %.*s",
                  form == FORM_HOLD ? "manual" : "timed", example + verb, verb, example);
-        cr_expect(strstr(suggest(text), example) != NULL, "%s gets\n%s", text, suggest(text));
+        cr_expect(strstr(suggest(text), example) != nullptr, "%s gets\n%s", text, suggest(text));
     }
 }
 

@@ -18,5 +18,5 @@ void saved_run_migrate_config(struct cluster_config *config) {
 }
 
 const char *saved_run_migrate_build(uint32_t bytes_version) {
-    return bytes_version == 1 ? "0.1.0" : NULL;
+    return bytes_version == 1 ? "0.1.0" : nullptr;
 }

@@ -11,7 +11,7 @@ check_set saved_run_migrate_check(const char *name);
 /* Gives each setting the value that it has in a run of a build that lacked it. */
 void saved_run_migrate_config(struct cluster_config *config);
 
-/* Returns the build of a fuzz input whose format has none in its first line, or else NULL. */
+/* Returns the build of a fuzz input whose format has none in its first line, or else nullptr. */
 const char *saved_run_migrate_build(uint32_t bytes_version);
 
 #endif

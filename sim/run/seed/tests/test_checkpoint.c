@@ -59,13 +59,13 @@ static const char *compare_images(const struct image *a, const struct image *b) 
     if (a->checks_size != b->checks_size) return "size of the checks";
     if (memcmp(a->data + a->cluster_size, b->data + a->cluster_size, a->checks_size) != 0)
         return "bytes of the checks";
-    return NULL;
+    return nullptr;
 }
 
 /* ---- a run goes on ---- */
 
 static bool has_ended(const struct simulator *s) {
-    return checks_violation(s->checks) != NULL || checks_undecided(s->checks) != NULL ||
+    return checks_violation(s->checks) != nullptr || checks_undecided(s->checks) != nullptr ||
            s->cluster->goal.stage == GOAL_REACHED;
 }
 
@@ -151,10 +151,10 @@ static void check_seed(enum profile profile, uint64_t seed, uint32_t nodes_max, 
     if (config.disk != DISK_RECORDS)
         probabilities.by_label[CHOICE_CORRUPT] = probabilities.by_label[CHOICE_INTERRUPT_SAVE] =
             probabilities.by_label[CHOICE_INTERRUPT] = probabilities.phase_count = 0;
-    choices_random(&choices, seed, &probabilities, NULL);
+    choices_random(&choices, seed, &probabilities, nullptr);
     run_execute(&saved, &config, &choices, &whole);
     uint64_t random = seed;
-    choices_random(&choices, seed, &probabilities, NULL);
+    choices_random(&choices, seed, &probabilities, nullptr);
     if (!run_to(&saved, &config, &choices, random_below(&random, (uint32_t)whole.events))) return;
     t->runs++;
     bool is_in_liveness_phase = saved.cluster->is_liveness_phase;
@@ -194,7 +194,7 @@ Test(slow, checkpoints_of_the_mutants, .timeout = 280) {
     struct tally t = {0};
     for (size_t i = 0; i < mutant_count; i++) {
         const char *name = mutant_table[i].stepped_name;
-        if (name == NULL || strcmp(name, "mutant:R17") == 0) continue;
+        if (name == nullptr || strcmp(name, "mutant:R17") == 0) continue;
         const struct node_impl *mutant = node_find(name);
         if (mutant->supports & NODE_NEEDS_SECTORS) continue;
         open_simulators(mutant);
@@ -307,7 +307,7 @@ static bool is_sensible(const struct cluster *c, const struct action *a) {
 /* Loads `from`, performs the two actions, and saves to `to`. False: one of them is not possible. */
 static bool perform_both(const struct image *from, const struct action *a, const struct action *b,
                          struct image *to) {
-    cr_assert(load_image(&loaded, &small, NULL, from));
+    cr_assert(load_image(&loaded, &small, nullptr, from));
     if (!perform(&loaded, a) || !perform(&loaded, b)) return false;
     save_image(&loaded, CHECKPOINT_STATE, to);
     return true;
@@ -333,7 +333,7 @@ Test(checkpoint, of_either_order_are_equal, .timeout = 280) {
                 cr_assert_null(difference, "walk %d, action %d: %s", (int)walk, (int)i, difference);
                 compared++;
             }
-            cr_assert(load_image(&loaded, &small, NULL, &start));
+            cr_assert(load_image(&loaded, &small, nullptr, &start));
         }
         const struct node_view *v = cluster_view(loaded.cluster, 1);
         if (v->commit > commit_max) commit_max = v->commit;
@@ -369,7 +369,7 @@ Test(checkpoint, of_writes_that_were_not_reported) {
         cr_assert(perform(&saved, &(struct action){.type = ACTION_TIMEOUT, .node = 1}));
     cr_assert_eq(saved.cluster->processes[1].durable, 20);
     save_image(&saved, CHECKPOINT_STATE, &one);
-    cr_assert(load_image(&loaded, &small, NULL, &one));
+    cr_assert(load_image(&loaded, &small, nullptr, &one));
     for (uint32_t i = 0; i < 4; i++) {
         struct action sync = {.type = ACTION_SYNC, .node = 1, .u.count = i * 40};
         cr_assert(perform(&saved, &sync) && perform(&loaded, &sync));
@@ -391,7 +391,7 @@ static void run_some(uint64_t seed, struct cluster_config *config, struct choice
     struct choice_probabilities probabilities;
     uint64_t random = seed;
     profile_draw(&request, seed, config, &probabilities);
-    choices_random(choices, seed, &probabilities, NULL);
+    choices_random(choices, seed, &probabilities, nullptr);
     cr_assert(run_to(&saved, config, choices, 100 + random_below(&random, 900)));
     save_image(&saved, seed % 2 != 0 ? CHECKPOINT_EXACT : CHECKPOINT_STATE, &one);
 }
@@ -482,7 +482,7 @@ Test(checkpoint, keeps_used_ids) {
     config.ids = IDS_ONCE;
     config.spares = 2;
     open_simulators(&node_raft);
-    choices_random(&choices, 1, &probabilities, NULL);
+    choices_random(&choices, 1, &probabilities, nullptr);
     cr_assert(run_to(&saved, &config, &choices, 10));
     const node_set cases[] = {node_bit(5), 0};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

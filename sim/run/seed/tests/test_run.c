@@ -47,7 +47,7 @@ static void execute(struct simulator *s, const struct setup *w, uint64_t seed,
 static void execute_alone(const struct setup *w, uint64_t seed, struct run_result *out) {
     struct simulator s;
     cr_assert(simulator_new(&s, &node_raft, CHECK_ALL));
-    execute(&s, w, seed, NULL, out);
+    execute(&s, w, seed, nullptr, out);
     simulator_free(&s);
 }
 
@@ -85,9 +85,9 @@ Test(run, reused_simulator_remembers_nothing) {
     for (uint32_t a = 0; a < SETUP_COUNT; a++)
         for (uint32_t b = 0; b < SETUP_COUNT; b++) {
             struct run_result result;
-            execute(&s, &setups[a], 7, NULL, &result);
+            execute(&s, &setups[a], 7, nullptr, &result);
             check_same(&result, &fresh[a], a, 7);
-            execute(&s, &setups[b], 7, NULL, &result);
+            execute(&s, &setups[b], 7, nullptr, &result);
             check_same(&result, &fresh[b], b, 7);
         }
     simulator_free(&s);
@@ -100,11 +100,11 @@ Test(run, replay_is_the_same_run) {
     enum { CHOICES_MAX = 1 << 20 };
     struct choice *items = malloc(CHOICES_MAX * sizeof *items);
     struct simulator s;
-    cr_assert(items != NULL && simulator_new(&s, &node_raft, CHECK_ALL));
+    cr_assert(items != nullptr && simulator_new(&s, &node_raft, CHECK_ALL));
     for (uint32_t w = 0; w < SETUP_COUNT; w++) {
         struct choice_list list = {.items = items, .capacity = CHOICES_MAX};
         struct run_result plain, recorded, replayed;
-        execute(&s, &setups[w], 9, NULL, &plain);
+        execute(&s, &setups[w], 9, nullptr, &plain);
         execute(&s, &setups[w], 9, &list, &recorded);
         cr_assert(list.count <= CHOICES_MAX);
         check_same(&plain, &recorded, w, 9);
@@ -164,7 +164,7 @@ static void check_process(const struct cluster *c, node_id id) {
  * slots and events are checked every few events, in the liveness phase, too. */
 Test(run, books_balance) {
     struct cluster *c = cluster_new(&node_raft);
-    cr_assert(c != NULL);
+    cr_assert(c != nullptr);
     for (uint64_t seed = 0; seed < 60; seed++) {
         struct cluster_config config;
         struct choice_probabilities probabilities;
@@ -172,7 +172,7 @@ Test(run, books_balance) {
         draw(&setups[seed % 3], seed, &config, &probabilities);
         if (seed % 2 == 0) config.slack_us = UINT32_MAX;
         if (seed % 2 == 0) probabilities.by_label[CHOICE_EVENT] = CHOICE_UNIFORM;
-        choices_random(&source, seed, &probabilities, NULL);
+        choices_random(&source, seed, &probabilities, nullptr);
         cluster_reset(c, &config, &source);
         for (uint32_t n = 0; n < 6000; n++) {
             uint64_t clock_us = c->clock_us;
@@ -258,7 +258,7 @@ Test(run, a_storm_of_messages_is_bounded) {
     struct choices choices;
     draw(&liveness, 1, &config, &probabilities);
     config.spares = config.reserve = config.operator_us = 0;
-    choices_random(&choices, 1, &probabilities, NULL);
+    choices_random(&choices, 1, &probabilities, nullptr);
     run_execute(&s, &config, &choices, &result);
     cr_expect_eq(result.outcome, RUN_STALLED);
     cr_expect(result.violation.message == MESSAGE_STORM, "%s", result.violation.text);
@@ -266,7 +266,7 @@ Test(run, a_storm_of_messages_is_bounded) {
     const uint64_t events = result.events;
 
     s.screens_stalls = true;
-    choices_random(&choices, 1, &probabilities, NULL);
+    choices_random(&choices, 1, &probabilities, nullptr);
     run_execute(&s, &config, &choices, &result);
     cr_expect(result.violation.message == MESSAGE_STORM, "%s", result.violation.text);
     cr_expect_lt(result.events, events / 3);
@@ -285,7 +285,7 @@ Test(run, faults_end_without_steps) {
     struct choices choices;
     draw(&crashy, 1, &config, &probabilities);
     config.fault_us = 100;
-    choices_random(&choices, 1, &probabilities, NULL);
+    choices_random(&choices, 1, &probabilities, nullptr);
     run_execute(&s, &config, &choices, &result);
     cr_expect_eq(result.outcome, RUN_PASSED);
     cr_expect_lt(result.steps, 1000);

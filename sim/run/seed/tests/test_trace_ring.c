@@ -11,7 +11,7 @@
 enum { CAPACITY = 3 };
 
 static char *print(const struct trace_ring *ring) {
-    char *text = NULL;
+    char *text = nullptr;
     size_t size;
     FILE *out = open_memstream(&text, &size);
     trace_ring_print(ring, out);
@@ -36,7 +36,7 @@ static char *trace_from(uint64_t from, uint64_t *count) {
     trace.ring->capacity = CAPACITY;
     s.cluster->observer = &trace.observer;
     profile_draw(&request, 1, &config, &probabilities);
-    choices_random(&choices, 1, &probabilities, NULL);
+    choices_random(&choices, 1, &probabilities, nullptr);
     run_execute(&s, &config, &choices, &result);
     char *text = print(trace.ring);
     *count = trace.ring->count;
@@ -75,7 +75,7 @@ Test(trace_ring, a_partial_entry_is_not_printed) {
         rings[i]->capacity = CAPACITY;
         s.cluster->observer = &trace.observer;
         profile_draw(&request, 1, &config, &probabilities);
-        choices_random(&choices, 1, &probabilities, NULL);
+        choices_random(&choices, 1, &probabilities, nullptr);
         run_execute(&s, &config, &choices, &result);
     }
     cr_assert_eq(rings[1]->count--, rings[0]->count + 1);

@@ -34,7 +34,7 @@ static bool is_ignored(const struct ignored *list, enum check_id check) {
     return false;
 }
 
-/* Returns why a violation of the rule need not have failed a run, or NULL. */
+/* Returns why a violation of the rule need not have failed a run, or nullptr. */
 static const char *find_excuse(const struct claimed_runs *runs, enum message_id rule) {
     const struct campaign *c = runs->campaign;
     const enum check_id check = message_table[rule].check;
@@ -44,7 +44,7 @@ static const char *find_excuse(const struct claimed_runs *runs, enum message_id 
     if (runs->violated & check_bit(check)) return "a known finding occurred";
     if (runs->has_lost_track && message_level(rule) > LEVEL_CALLS)
         return "the rules lost track of a node";
-    return NULL;
+    return nullptr;
 }
 
 static const char *explain_off(enum message_id rule) {
@@ -71,9 +71,9 @@ static struct claim judge(const struct property *p, const struct claimed_runs *r
     if (!applies(p, runs, off) || (!is_off && !runs->has_passed)) return claim;
     claim.cases = count_cases(p, runs->counts);
     claim.reason = is_off ? explain_off(p->rule) : find_excuse(runs, p->rule);
-    if (claim.reason == NULL && claim.cases == 0)
+    if (claim.reason == nullptr && claim.cases == 0)
         claim.reason = runs->lacks_counts ? "a shard did not count its cases" : p->absence;
-    claim.status = claim.reason == NULL ? CLAIM_HELD : CLAIM_UNCHECKED;
+    claim.status = claim.reason == nullptr ? CLAIM_HELD : CLAIM_UNCHECKED;
     return claim;
 }
 

@@ -24,7 +24,7 @@ struct claim {
 struct claims {
     struct claim of[PROPERTY_COUNT];
     bool has_other_runs; /* Some runs ended undecided, or in a known or old finding. */
-    /* What else is unchecked, as a short list and as lines with every name. Each is owned, and may be NULL. */
+    /* What else is unchecked, as a short list and as lines with every name. Each is owned, and may be nullptr. */
     char *others, *details;
 };
 

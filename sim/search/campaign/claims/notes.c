@@ -57,7 +57,7 @@ static void note_unmatched(struct verdict *v, const struct known_list *list, boo
 
 void notes_add_options(struct verdict *v, const struct campaign *c, const struct known_list *known,
                        bool names_all) {
-    if (known != NULL && known->count > 0) note_unmatched(v, known, names_all);
+    if (known != nullptr && known->count > 0) note_unmatched(v, known, names_all);
     note_disabled(v, c->enabled);
     note_ignored(v, &c->ignored);
 }
@@ -84,9 +84,9 @@ static void note_unrequired_progress(struct verdict *v, const struct campaign *c
         campaign_override_of(c, config_find("excess-corruption"));
     if (needs_all_nodes(c))
         verdict_note(v, "with the declared quorums, no run requires progress while a node is down");
-    if (set != NULL ? set->value == 0 : campaign_turns_off(c, "client") && !c->is_lab)
+    if (set != nullptr ? set->value == 0 : campaign_turns_off(c, "client") && !c->is_lab)
         verdict_note(v, "with these settings, a run passes without a final write and read");
-    else if (excess != NULL && excess->value != 0)
+    else if (excess != nullptr && excess->value != 0)
         verdict_note(v,
                      "if corruption leaves no quorum, a run passes without a final write and read");
 }

@@ -5,7 +5,7 @@
 #include "search/campaign/verdict.h"
 
 /* Notes the checks and signatures that the options leave out, and the entries of `known` that have matched nothing.
- * `known` may be NULL. With `names_all`, no list is shortened. */
+ * `known` may be nullptr. With `names_all`, no list is shortened. */
 void notes_add_options(struct verdict *v, const struct campaign *c, const struct known_list *known,
                        bool names_all);
 /* So many runs had a wrong outcome of an ignored signature. */

@@ -71,7 +71,7 @@ static const char *flag_name(enum host_flag_kind kind, uint32_t any) {
 }
 
 static bool has_operation(const struct omission *row, const struct node_impl *impl) {
-    if (row->call == NULL) return (row->operation & ~node_facts(impl)->kv_types) == 0;
+    if (row->call == nullptr) return (row->operation & ~node_facts(impl)->kv_types) == 0;
     if (strcmp(row->call, KV_JOIN) == 0) return node_facts(impl)->replaces_members;
     return node_has_call(impl, row->call);
 }
@@ -79,14 +79,14 @@ static bool has_operation(const struct omission *row, const struct node_impl *im
 static void add_reason(struct text *t, const struct omission *row, const struct campaign *c) {
     const struct node_facts *f = node_facts(c->impl);
     const struct campaign_override *set =
-        row->setting != NULL ? campaign_override_of(c, config_find(row->setting)) : NULL;
+        row->setting != nullptr ? campaign_override_of(c, config_find(row->setting)) : nullptr;
     if (row->capability & ~f->capabilities)
         text_add(t, "without %s", flag_name(FLAG_CAPABILITY, row->capability));
     else if (row->requirement & f->requirements)
         text_add(t, "excluded by %s",
                  flag_name(FLAG_REQUIREMENT, row->requirement & f->requirements));
     else if (!has_operation(row, c->impl)) text_add(t, "no such operation");
-    else if (set != NULL && set->value == row->value)
+    else if (set != nullptr && set->value == row->value)
         text_add(t, "excluded by --set %s", row->setting);
 }
 
@@ -102,8 +102,8 @@ struct omissions omissions_of(const struct campaign *c) {
 
 static void prepend(char **text, const char *head, const char *separator) {
     char *rest = *text;
-    if (asprintf(text, "%s%s%s", head, rest != NULL ? separator : "", rest != NULL ? rest : "") < 0)
-        exit_if_null(NULL);
+    if (asprintf(text, "%s%s%s", head, rest != nullptr ? separator : "", rest != nullptr ? rest : "") < 0)
+        exit_if_null(nullptr);
     free(rest);
 }
 
@@ -137,6 +137,6 @@ void omissions_read(struct omissions *o, struct json_object *summary) {
         const char *reason =
             json_member_text(json_member(summary, "omitted"), omission_rows[i].name);
         struct text t = text_begin(o->reasons[i], sizeof o->reasons[i]);
-        if (reason != NULL) text_add_printable(&t, reason);
+        if (reason != nullptr) text_add_printable(&t, reason);
     }
 }

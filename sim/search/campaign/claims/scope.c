@@ -8,7 +8,7 @@
 #include "run/seed/capability.h"
 
 static unsigned offered_by_level(const struct profile_request *r) {
-    unsigned set = node_facts(r->impl)->decoder != NULL ? POINT_LEADERS : 0;
+    unsigned set = node_facts(r->impl)->decoder != nullptr ? POINT_LEADERS : 0;
     if (!r->hides_roles) set |= POINT_LEADERS | POINT_ROLES;
     if (!r->hides_logs) set |= POINT_LOGS;
     if (!node_facts(r->impl)->has_own_files) set |= POINT_EFFECTS;
@@ -17,7 +17,7 @@ static unsigned offered_by_level(const struct profile_request *r) {
 
 /* Only a decoder shows the snapshots of a store. */
 static bool shows_snapshots(const struct node_impl *impl) {
-    if (node_is_store(impl)) return node_facts(impl)->decoder != NULL;
+    if (node_is_store(impl)) return node_facts(impl)->decoder != nullptr;
     return node_has_snapshots(impl);
 }
 
@@ -42,7 +42,7 @@ bool scope_has_point(const struct profile_request *request, enum coverage_point 
 
 static void turn_off(struct kind_off *kind, const char *needs, bool is_of_options) {
     struct text t = text_begin(kind->needs, sizeof kind->needs);
-    if (needs != NULL) text_add_printable(&t, needs);
+    if (needs != nullptr) text_add_printable(&t, needs);
     kind->is_of_options = is_of_options;
 }
 
@@ -63,7 +63,7 @@ void scope_fill(struct campaign_scope *scope, const struct profile_request *requ
 void scope_put(struct json_writer *w, const struct campaign_scope *scope) {
     json_begin_array(w, "points_off");
     for (enum coverage_point i = 0; i < COVERAGE_POINT_COUNT; i++)
-        if (scope->is_point_off[i]) json_put_string(w, NULL, coverage_point_name(i));
+        if (scope->is_point_off[i]) json_put_string(w, nullptr, coverage_point_name(i));
     json_close(w);
     json_begin_object(w, "kinds_off");
     for (enum profile i = 0; i < PROFILE_COUNT; i++) {
@@ -81,14 +81,14 @@ void scope_read(struct campaign_scope *scope, struct json_object *summary) {
     struct json_object *points = json_member(summary, "points_off");
     for (size_t at = 0; at < json_length(points); at++) {
         const char *name = json_text(json_element(points, at));
-        for (enum coverage_point i = 0; name != NULL && i < COVERAGE_POINT_COUNT; i++)
+        for (enum coverage_point i = 0; name != nullptr && i < COVERAGE_POINT_COUNT; i++)
             scope->is_point_off[i] |= strcmp(name, coverage_point_name(i)) == 0;
     }
     omissions_read(&scope->omissions, summary);
     struct json_object *kinds = json_member(summary, "kinds_off");
     for (enum profile i = 0; i < PROFILE_COUNT; i++) {
         struct json_object *kind = json_member(kinds, profile_table[i].name);
-        if (kind == NULL) continue;
+        if (kind == nullptr) continue;
         turn_off(&scope->kinds[i], json_member_text(kind, "needs"),
                  json_is_true(json_member(kind, "by_options")));
     }

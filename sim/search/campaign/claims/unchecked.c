@@ -48,12 +48,12 @@ static void print_items_off(FILE *out, enum wording wording, struct items_off *l
     const size_t count = list->count;
     for (size_t first = 0; first < count; first++) {
         const char *needs = items[first].needs, *before = first == 0 ? " " : "; ";
-        if (needs == NULL) continue;
+        if (needs == nullptr) continue;
         for (struct item_off *item = items + first; item < items + count; item++) {
             if (item->needs != needs) continue;
             fprintf(out, "%s%s", before, item->check);
-            if (item->message != NULL) fprintf(out, "/%s", item->message);
-            item->needs = NULL;
+            if (item->message != nullptr) fprintf(out, "/%s", item->message);
+            item->needs = nullptr;
             before = ", ";
         }
         fputs(" (need ", out);
@@ -73,7 +73,7 @@ static void list_off(const struct rules_off *off, struct items_off *checks,
     for (enum check_id i = 0; i < CHECK_COUNT; i++)
         if (set & check_bit(i))
             checks->items[checks->count++] =
-                (struct item_off){check_table[i].name, NULL, rules_off_check_needs(off, i)};
+                (struct item_off){check_table[i].name, nullptr, rules_off_check_needs(off, i)};
     FOR_EACH_MESSAGE (i) {
         const struct violation_message *m = &message_table[i];
         if (!off->is_off[i] || !rules_off_applies(off, i) || (set & check_bit(m->check)) ||
@@ -93,7 +93,7 @@ static bool is_set(const struct campaign *c, const char *field) {
 /* A declaration would not help against an explicit setting. */
 void unchecked_write_faults(FILE *out, const struct campaign *c) {
     const char *before = "faults that are off: ";
-    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != nullptr; fault++) {
         if (!campaign_omits_fault(c, fault)) continue;
         fprintf(out, "%s%s", before, fault->field);
         before = ", ";
@@ -101,7 +101,7 @@ void unchecked_write_faults(FILE *out, const struct campaign *c) {
     if (before[0] != ',') return;
     fputs(" (enable with run --set NAME=on", out);
     before = ", or declare ";
-    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != nullptr; fault++) {
         if (!campaign_omits_fault(c, fault) || is_set(c, fault->field)) continue;
         fputs(before, out);
         print_worded(out, wording_of(c->impl->name), fault->capability_name);
@@ -127,7 +127,7 @@ static void add_parts_of_lab(struct text *t, const struct campaign *c) {
 static void add_rules_and_faults(struct text *t, const struct campaign *c) {
     const struct rules_off off = campaign_rules_off(c);
     size_t faults = 0;
-    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != nullptr; fault++)
         faults += campaign_omits_fault(c, fault);
     if (off.has_messages) text_add(t, ", state that no message shows");
     else if (off.level == LEVEL_LOG) text_add(t, ", match indexes");
@@ -141,13 +141,13 @@ char *unchecked_list(const struct campaign *c) {
     struct text t = text_begin(items, sizeof items);
     if (wording_of(c->impl->name) == WORDING_LAB) add_parts_of_lab(&t, c);
     else add_rules_and_faults(&t, c);
-    return t.length > 0 ? exit_if_null(strdup(items + strlen(", "))) : NULL;
+    return t.length > 0 ? exit_if_null(strdup(items + strlen(", "))) : nullptr;
 }
 
 char *unchecked_details(const struct campaign *c, const struct exemption_counts *exemptions) {
     const struct rules_off off = campaign_rules_off(c);
     const enum wording wording = wording_of(c->impl->name);
-    if (wording == WORDING_LAB) return NULL;
+    if (wording == WORDING_LAB) return nullptr;
     struct items_off checks, rules;
     char *text;
     size_t size;

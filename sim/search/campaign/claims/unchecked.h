@@ -7,9 +7,9 @@
 #include "base/common/exemption.h"
 #include "search/campaign/campaign_parameters.h"
 
-/* Returns a short list in plain words, or NULL if it is empty. */
+/* Returns a short list in plain words, or nullptr if it is empty. */
 char *unchecked_list(const struct campaign *c);
-/* Returns lines with the name and the need of each item, or NULL if the list says all. */
+/* Returns lines with the name and the need of each item, or nullptr if the list says all. */
 char *unchecked_details(const struct campaign *c, const struct exemption_counts *exemptions);
 /* Writes the line for the faults, unless none is off. */
 void unchecked_write_faults(FILE *out, const struct campaign *c);

@@ -59,10 +59,10 @@ static const char *after_arguments(const char *at) {
     do {
         if (isdigit((unsigned char)*at)) take_word(&at);
         else if (*at == 'L') at = after_prefix(at, 'E');
-        else if (strchr("SD", *at) != NULL && islower((unsigned char)at[1])) at += 2;
-        else if (strchr("STA", *at) != NULL) at = after_prefix(at, '_');
+        else if (strchr("SD", *at) != nullptr && islower((unsigned char)at[1])) at += 2;
+        else if (strchr("STA", *at) != nullptr) at = after_prefix(at, '_');
         else if (*at == 'E') at++, depth--;
-        else depth += strchr("INJXFZ", *at++) != NULL;
+        else depth += strchr("INJXFZ", *at++) != nullptr;
     } while (depth > 0 && *at != 0);
     return at;
 }
@@ -117,7 +117,7 @@ static size_t renaming_count;
 static void spell(const char *name, char out[PART_MAX + 1]) {
     snprintf(out, PART_MAX + 1, "%.*s", PART_MAX, name);
     for (; *out != 0; out++)
-        if (!isalnum((unsigned char)*out) && strchr("_.:", *out) == NULL) *out = '-';
+        if (!isalnum((unsigned char)*out) && strchr("_.:", *out) == nullptr) *out = '-';
 }
 
 static void add_symbol(const char *symbol) {
@@ -148,8 +148,8 @@ static void add_file(const char *path) {
 
 static void add_new_libraries(void) {
     static size_t read;
-    for (const struct link_map *file; (file = threaded_library_files(read)) != NULL; read++)
-        for (; file != NULL; file = file->l_next) add_file(file->l_name);
+    for (const struct link_map *file; (file = threaded_library_files(read)) != nullptr; read++)
+        for (; file != nullptr; file = file->l_next) add_file(file->l_name);
 }
 
 /* Returns the length at which the name is cut, if it starts there in the signature. */
@@ -165,7 +165,7 @@ static struct json_object *derive(const char *signature) {
     struct json_object *list = exit_if_null(json_object_new_array());
     static const char mark[] = "-in-";
     char former[OUTCOME_SIGNATURE_MAX];
-    for (const char *name = strchrnul(signature, '/'); (name = strstr(name, mark)) != NULL;) {
+    for (const char *name = strchrnul(signature, '/'); (name = strstr(name, mark)) != nullptr;) {
         name += strlen(mark);
         const int length = (int)strcspn(name, VARIANT_SEPARATOR),
                   room = room_for_name(signature, name);
@@ -187,12 +187,12 @@ static struct json_object *derive(const char *signature) {
 static struct json_object *by_signature;
 
 void former_functions_set(const char *signature, struct json_object *list) {
-    if (by_signature == NULL) by_signature = exit_if_null(json_object_new_object());
+    if (by_signature == nullptr) by_signature = exit_if_null(json_object_new_object());
     json_object_object_add(by_signature, signature, list);
 }
 
 struct json_object *former_functions_of(const char *signature) {
-    if (json_member(by_signature, signature) == NULL)
+    if (json_member(by_signature, signature) == nullptr)
         former_functions_set(signature, derive(signature));
     return json_member(by_signature, signature);
 }

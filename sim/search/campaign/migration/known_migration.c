@@ -39,7 +39,7 @@ static void add_verdicts(struct expansion *e) {
     for (size_t i = 0; i < sizeof verdicts / sizeof verdicts[0]; i++)
         add_if_matched(e, verdicts[i].former, message_signature(verdicts[i].present).text);
     /* Any node can have two leaders, so only a pattern for servers accepts those. */
-    if (strstr(e->pattern, "/server:") != NULL)
+    if (strstr(e->pattern, "/server:") != nullptr)
         add_if_matched(e, "panic/panicked/server:-two-leaders-in-one-term",
                        message_signature(MESSAGE_TWO_LEADERS).text);
 }
@@ -81,7 +81,7 @@ static bool may_meet_other_bug(const char *pattern) {
     static const char *const messages[] = {"/commit-decreased", "/match-decreased", "/next-too-low",
                                            "/leader-not-voter"};
     for (size_t i = 0; i < sizeof messages / sizeof messages[0]; i++)
-        if (strstr(pattern, messages[i]) != NULL) return true;
+        if (strstr(pattern, messages[i]) != nullptr) return true;
     return false;
 }
 
@@ -105,7 +105,7 @@ bool known_migration_matches(const struct known_migration *m, const char *patter
         if (pattern_matches(m->patterns[i], signature)) return true;
     struct json_object *former = former_functions_of(signature);
     for (size_t i = 0; i < json_length(former); i++)
-        if (json_text(json_element(former, i)) != NULL &&
+        if (json_text(json_element(former, i)) != nullptr &&
             pattern_matches(pattern, json_text(json_element(former, i))))
             return true;
     return false;
@@ -116,13 +116,13 @@ void known_migration_put(struct json_writer *w, const char *signature) {
     if (json_length(former) == 0) return;
     json_begin_array(w, "former_signatures");
     for (size_t i = 0; i < json_length(former); i++)
-        json_put_string(w, NULL, json_text(json_element(former, i)));
+        json_put_string(w, nullptr, json_text(json_element(former, i)));
     json_close(w);
 }
 
 void known_migration_read(struct json_object *record, const char *signature) {
     struct json_object *former = json_member(record, "former_signatures");
-    if (former != NULL) former_functions_set(signature, json_object_get(former));
+    if (former != nullptr) former_functions_set(signature, json_object_get(former));
 }
 
 void known_migration_free(struct known_migration *m) {

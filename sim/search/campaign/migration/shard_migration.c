@@ -14,18 +14,18 @@
 /* The object takes the value. Anything else than an object is left for the reader to refuse. */
 static void put(struct json_object *object, const char *name, struct json_object *value) {
     if (!json_object_is_type(object, json_type_object)) json_object_put(value);
-    else if (json_object_object_add(object, name, exit_if_null(value)) != 0) exit_if_null(NULL);
+    else if (json_object_object_add(object, name, exit_if_null(value)) != 0) exit_if_null(nullptr);
 }
 
-/* The names end with NULL. */
+/* The names end with nullptr. */
 static void put_zeros(struct json_object *object, const char *const *names) {
-    for (; *names != NULL; names++)
-        if (json_member(object, *names) == NULL) put(object, *names, json_object_new_uint64(0));
+    for (; *names != nullptr; names++)
+        if (json_member(object, *names) == nullptr) put(object, *names, json_object_new_uint64(0));
 }
 
 static bool has_text(struct json_object *object, const char *name, const char *text) {
     const char *own = json_member_text(object, name);
-    return own != NULL && strcmp(own, text) == 0;
+    return own != nullptr && strcmp(own, text) == 0;
 }
 
 /* ---- findings and errors ---- */
@@ -43,9 +43,9 @@ static enum profile former_kind(uint64_t seed) {
 static void migrate_finding(struct json_object *record) {
     const char *check = json_member_text(record, "check");
     uint64_t seed;
-    if (json_member_text(record, "signature") == NULL && check != NULL)
+    if (json_member_text(record, "signature") == nullptr && check != nullptr)
         put(record, "signature", json_object_new_string(check));
-    if (json_member(record, "profile") == NULL && json_number(json_member(record, "seed"), &seed))
+    if (json_member(record, "profile") == nullptr && json_number(json_member(record, "seed"), &seed))
         put(record, "profile", json_object_new_string(profile_table[former_kind(seed)].name));
 }
 
@@ -63,7 +63,7 @@ static void migrate_notice(struct json_object *record) {
         "capability",   "client",      "shutdown",          "decoder",       "undecided",    "rate",
         "inconclusive", "new-finding", "undecided-finding", "more-frequent", "slow-recovery"};
     const char *text = json_member_text(record, "text");
-    if (json_member(record, "of_totals") != NULL || text == NULL) return;
+    if (json_member(record, "of_totals") != nullptr || text == nullptr) return;
     bool is_of_totals = has_text(record, "kind", "known") && !strstr(text, "no list of conditions");
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
         is_of_totals |= has_text(record, "kind", kinds[i]);
@@ -74,7 +74,7 @@ static void migrate_notice(struct json_object *record) {
 
 static void migrate_options(struct json_object *object, const char *name) {
     const char *options = json_member_text(object, name);
-    if (options == NULL) return;
+    if (options == nullptr) return;
     const size_t size = 2 * strlen(options) + 1; /* No "--set NAME" has doubled its length. */
     char *present = exit_if_null(malloc(size));
     struct text t = text_begin(present, size);
@@ -85,11 +85,11 @@ static void migrate_options(struct json_object *object, const char *name) {
 
 /* Before "exempted_cases" existed, each use counted against the first message of its exemption. */
 static void migrate_exemptions(struct json_object *record) {
-    if (json_member(record, "exempted_cases") != NULL) return;
+    if (json_member(record, "exempted_cases") != nullptr) return;
     struct json_object *exempted = exit_if_null(json_object_new_object());
     for (const struct exemption *e = exemption_table; e < exemption_table + EXEMPTION_COUNT; e++) {
         struct json_object *uses = json_member(json_member(record, "exemptions"), e->name);
-        if (uses == NULL) continue;
+        if (uses == nullptr) continue;
         struct json_object *of_rules = exit_if_null(json_object_new_object());
         put(of_rules, message_signature(e->messages[0]).text, json_object_get(uses));
         put(exempted, e->name, of_rules);
@@ -99,14 +99,14 @@ static void migrate_exemptions(struct json_object *record) {
 
 /* Releases up to 0.10.0 counted only the cases of rules with exemptions, by their signatures. */
 static void migrate_cases(struct json_object *record) {
-    if (json_member(record, "cases") != NULL) return;
+    if (json_member(record, "cases") != nullptr) return;
     struct json_object *cases = exit_if_null(json_object_new_object());
     struct json_object *of_rules = json_member(record, "rule_cases");
     for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
         const char *name = case_table[message_table[m].judges].name;
         uint64_t count;
         if (json_number(json_member(of_rules, message_signature(m).text), &count) && count > 0 &&
-            json_member(cases, name) == NULL)
+            json_member(cases, name) == nullptr)
             put(cases, name, json_object_new_uint64(count));
     }
     put(record, "cases", cases);
@@ -118,7 +118,7 @@ static void migrate_passed_cases(struct json_object *record) {
         json_member(record, "failures"), json_member(record, "known"),
         json_member(record, "undecided"), json_member(json_member(record, "base"), "affected")};
     uint64_t runs;
-    if (json_member(record, "passed_cases") != NULL) return;
+    if (json_member(record, "passed_cases") != nullptr) return;
     put(record, SHARD_LACKS_COUNTS, json_object_new_boolean(true));
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
         if (json_number(others[i], &runs) && runs > 0) return;
@@ -128,28 +128,28 @@ static void migrate_passed_cases(struct json_object *record) {
 /* Up to 0.11.0, the last note that no totals imply was the one about --no-shrink. */
 static void migrate_notes(struct json_object *record) {
     struct json_object *notes = json_member(record, "notes");
-    for (size_t i = 0; i < json_length(notes) && json_member(record, "own_notes") == NULL; i++) {
+    for (size_t i = 0; i < json_length(notes) && json_member(record, "own_notes") == nullptr; i++) {
         const char *text = json_text(json_element(notes, i));
-        if (text != NULL && strstr(text, "with --no-shrink, a new bug") != NULL)
+        if (text != nullptr && strstr(text, "with --no-shrink, a new bug") != nullptr)
             put(record, "own_notes", json_object_new_uint64(i + 1));
     }
 }
 
 /* `base` is the comparison of a campaign with --base. */
 static void migrate_comparison(struct json_object *base) {
-    static const char *const of_base[] = {"both_passed", "same_end", NULL};
+    static const char *const of_base[] = {"both_passed", "same_end", nullptr};
     static const char *const of_row[] = {"hidden",   "hidden_in_node", "base_fails_varied",
-                                         "searches", "search_hits",    NULL};
-    static const char *const of_defaults[] = {"hidden", "hidden_in_node", NULL};
+                                         "searches", "search_hits",    nullptr};
+    static const char *const of_defaults[] = {"hidden", "hidden_in_node", nullptr};
     static const char *const figures[] = {"disk_bytes_max", "elections_per_100_runs",
-                                          "unanswered_per_100_runs", "unserved_per_100_runs", NULL};
+                                          "unanswered_per_100_runs", "unserved_per_100_runs", nullptr};
     put_zeros(base, of_base);
     struct json_object *rows = json_member(base, "signatures");
     for (size_t i = 0; i < json_length(rows); i++) {
         put_zeros(json_element(rows, i), of_row);
         put_zeros(json_member(json_element(rows, i), "default_options"), of_defaults);
     }
-    for (struct lh_entry *at = json_members(json_member(base, "benchmarks")); at != NULL;
+    for (struct lh_entry *at = json_members(json_member(base, "benchmarks")); at != nullptr;
          at = at->next) {
         put_zeros(json_member(lh_entry_v(at), "node"), figures);
         put_zeros(json_member(lh_entry_v(at), "base"), figures);
@@ -159,7 +159,7 @@ static void migrate_comparison(struct json_object *base) {
 static void migrate_summary(struct json_object *record) {
     migrate_options(record, "options");
     migrate_options(record, "rate_options");
-    for (struct lh_entry *at = json_members(json_member(record, "known_entries")); at != NULL;
+    for (struct lh_entry *at = json_members(json_member(record, "known_entries")); at != nullptr;
          at = at->next)
         migrate_options(json_member(lh_entry_v(at), "rate"), "options");
     migrate_exemptions(record);

@@ -17,7 +17,7 @@ static struct known_list load(const char *pattern, const char *clause) {
     const bool is_loaded = known_load(&list, path, &error);
     unlink(path);
     cr_assert(is_loaded, "%s", cause);
-    list.path = NULL;
+    list.path = nullptr;
     return list;
 }
 

@@ -65,13 +65,13 @@ Test(benchmark_pair, another_election_is_worse_unless_only_the_node_recovers) {
 
 /* One of the node's runs panics. */
 static bool is_finding(struct benchmark of_base, const char *of_campaign) {
-    const char *const old[] = {of_campaign, NULL};
+    const char *const old[] = {of_campaign, nullptr};
     struct benchmark_builds builds = {.base.benchmarks[1] = of_base, .old_signatures = old};
     builds.node.benchmarks[0] =
         (struct benchmark){.failure_count = 1, .failures = {{.seed = 7, .signature = "panic/a"}}};
     struct benchmark_pair pair;
     benchmark_pair_judge(&builds, 0, &pair);
-    const bool has_crash = pair.crash != NULL;
+    const bool has_crash = pair.crash != nullptr;
     free(pair.crash), free(pair.needs);
     return has_crash;
 }
@@ -85,6 +85,6 @@ Test(benchmark_pair, one_crash_is_a_finding_although_the_base_has_others) {
 Test(benchmark_pair, a_crash_of_the_base_in_another_benchmark_or_the_campaign_is_old) {
     cr_expect_not(is_finding(
         (struct benchmark){.failure_count = 1, .failures = {{.seed = 2, .signature = "panic/a"}}},
-        NULL));
+        nullptr));
     cr_expect_not(is_finding((struct benchmark){0}, "panic/a"));
 }

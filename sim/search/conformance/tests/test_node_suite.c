@@ -15,7 +15,7 @@ static bool keep_verdict(void *context, struct node_test *test) {
 static enum node_test_verdict run_test(const char *name, const struct node_impl *impl) {
     enum node_test_verdict verdict = NODE_TEST_VERDICT_COUNT;
     const struct embedded_text *source = node_suite;
-    while (source->name != NULL && strcmp(source->name, name) != 0) source++;
+    while (source->name != nullptr && strcmp(source->name, name) != 0) source++;
     cr_assert_not_null(source->name, "no test %s", name);
     const struct embedded_text sources[] = {*source, {0}};
     const struct subject node = {.impl = impl, .must_be_tested = true};
@@ -26,16 +26,16 @@ static enum node_test_verdict run_test(const char *name, const struct node_impl 
 /* Goal: no file is missing from the list in meson.build, and embedding changes no byte. */
 Test(node_suite, embeds_every_file) {
     size_t count = 0;
-    for (; node_suite[count].name != NULL; count++) {
+    for (; node_suite[count].name != nullptr; count++) {
         char path[1000], text[NODE_TEST_TEXT_MAX] = "";
         snprintf(path, sizeof path, "%s/conformance/%s.scn", SCENARIOS, node_suite[count].name);
         FILE *file = fopen(path, "rb");
-        cr_assert(file != NULL && fread(text, 1, sizeof text - 1, file) > 0, "%s", path);
+        cr_assert(file != nullptr && fread(text, 1, sizeof text - 1, file) > 0, "%s", path);
         fclose(file);
         cr_expect_str_eq(node_suite[count].text, text);
     }
     glob_t files;
-    cr_assert_eq(glob(SCENARIOS "/conformance/*.scn", 0, NULL, &files), 0);
+    cr_assert_eq(glob(SCENARIOS "/conformance/*.scn", 0, nullptr, &files), 0);
     cr_expect_eq(files.gl_pathc, count, "%zu files, %zu tests", files.gl_pathc, count);
     globfree(&files);
 }

@@ -24,9 +24,9 @@ static void read_keys(void *context, uint32_t item) {
     __atomic_store_n(&r->has_begun, true, __ATOMIC_RELAXED);
     for (uint32_t key = 0; key < r->known + ROUND_KEYS; key++) {
         const uint32_t *value = u32_map_find(&r->map, (uint32_t[2]){key}, 2);
-        r->wrong[item] += value != NULL ? *value != key : key < r->known;
+        r->wrong[item] += value != nullptr ? *value != key : key < r->known;
     }
-    nanosleep(&(struct timespec){.tv_nsec = 2 * 1000 * 1000}, NULL); /* The map wants to grow. */
+    nanosleep(&(struct timespec){.tv_nsec = 2 * 1000 * 1000}, nullptr); /* The map wants to grow. */
     r->has_moved[item] |= r->map.slot_count != slot_count || r->map.entries.capacity != capacity;
 }
 
@@ -77,7 +77,7 @@ Test(u32_table, are_found_together, .timeout = 300) {
         u32_map_find_all(&map, keys[first], 2, FIND_MAX, values);
         for (uint32_t i = 0; i < FIND_MAX; i++) {
             const uint32_t *value = values[i];
-            wrong += value != NULL ? *value != first + i : i % 2 == 0;
+            wrong += value != nullptr ? *value != first + i : i % 2 == 0;
         }
     }
     cr_expect_eq(wrong, 0, "%u keys", wrong);

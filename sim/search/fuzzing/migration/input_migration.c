@@ -64,6 +64,6 @@ size_t input_migrate_config(const uint8_t *bytes, size_t size, uint32_t log_max,
     uint32_t compact_max = config->compact_after;
     apply_head(bytes, size, config);
     if (config->compact_after > compact_max) config->compact_after = compact_max;
-    assert(config_problem(config) == NULL);
+    assert(config_problem(config) == nullptr);
     return size < FORMER_HEAD_SIZE ? size : FORMER_HEAD_SIZE;
 }

@@ -44,7 +44,7 @@ Test(input, any_bytes_are_a_plan) {
         struct cluster_config config;
         struct choices choices;
         cr_assert(input_split(SAVED_RUN_BYTES_VERSION, bytes, size, &input));
-        cr_assert_null(input_draw(&input, &node_raft, NULL, &config, &choices));
+        cr_assert_null(input_draw(&input, &node_raft, nullptr, &config, &choices));
         cr_assert(config.nodes >= 2 && config.nodes <= 4 && config.batch_max == 3);
         cr_assert(config.steps <= INPUT_STEPS_MAX);
     }
@@ -84,7 +84,7 @@ Test(input, a_reseeded_plan_keeps_its_settings_but_not_its_run) {
         profile_plan(&request, seed, &plan);
         for (int i = 0; i < 3; i++) {
             struct choices choices;
-            campaign_expand(&c, &plan, NULL, &configs[i], &choices);
+            campaign_expand(&c, &plan, nullptr, &configs[i], &choices);
             run_execute(&s, &configs[i], &choices, &results[i]);
             plan_reseed(&plan, &random);
         }

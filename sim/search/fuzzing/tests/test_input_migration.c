@@ -11,7 +11,7 @@ Test(input_migration, any_bytes_give_a_valid_configuration) {
     uint64_t random = 1;
     uint32_t changes[CONFIG_FIELD_COUNT] = {0};
     struct cluster_config first, config;
-    input_migrate_config(NULL, 0, 256, &first);
+    input_migrate_config(nullptr, 0, 256, &first);
     for (unsigned i = 0; i < 20000; i++) {
         uint64_t bytes[8];
         for (unsigned k = 0; k < 8; k++) bytes[k] = random_next(&random);

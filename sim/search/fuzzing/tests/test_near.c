@@ -125,7 +125,7 @@ static bool edit_fires_a_timer(const char *settings) {
     snprintf(start, sizeof start, "%srun 1s\nrun 1s\n", settings);
     set_input(start, "\n# fuzz edit 1 0 timer 1");
     const struct scenario *s = play_input();
-    return scenario_find(s, FORM_TIMEOUT) != NULL || scenario_find(s, FORM_HEARTBEAT) != NULL;
+    return scenario_find(s, FORM_TIMEOUT) != nullptr || scenario_find(s, FORM_HEARTBEAT) != nullptr;
 }
 
 Test(near, no_timer_fires_early_under_a_lease) {

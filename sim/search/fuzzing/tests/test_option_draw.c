@@ -17,7 +17,7 @@ TestSuite(option_draw, .init = load_node);
 static struct option_values options_of(const struct campaign *c, const struct plan *plan) {
     struct cluster_config config;
     struct choices choices;
-    campaign_expand(c, plan, NULL, &config, &choices);
+    campaign_expand(c, plan, nullptr, &config, &choices);
     return config.options;
 }
 

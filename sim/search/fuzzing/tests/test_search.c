@@ -31,17 +31,17 @@ Test(search, reused_plans_get_half_of_the_steps_and_have_more_sequences) {
         struct choices choices;
         struct run_result result;
         const struct plan *plan = search_next(&search, &campaign.request, i);
-        campaign_expand(&campaign, plan, NULL, &config, &choices);
+        campaign_expand(&campaign, plan, nullptr, &config, &choices);
         search.sequences = (struct change_sequences){0};
         run_execute(&s, &config, &choices, &result);
-        *(search.parent != NULL ? &reused_sequences : &fresh_sequences) += count_sequences();
-        if (search.parent != NULL) {
+        *(search.parent != nullptr ? &reused_sequences : &fresh_sequences) += count_sequences();
+        if (search.parent != nullptr) {
             cr_assert_geq(i, SEARCH_FRESH_FIRST);
             uint32_t k = 0;
             while (k < distinct && ancestors[k] != plan->seed) k++;
             if (k == distinct) ancestors[distinct++] = plan->seed;
         }
-        search_end_run(&search, config.warm_up == 0 ? plan : NULL, result.steps);
+        search_end_run(&search, config.warm_up == 0 ? plan : nullptr, result.steps);
     }
     cr_expect_float_eq((double)search.reused_steps / (double)search.fresh_steps, 1, 0.2);
     cr_expect_gt(reused_sequences, fresh_sequences * 3 / 2, "%u, %u", reused_sequences,

@@ -21,7 +21,7 @@ struct pass_options {
 
 struct shrinker {
     struct simulator *simulator;
-    /* A correct implementation, or NULL. A candidate that fails there, too, is rejected, because it
+    /* A correct implementation, or nullptr. A candidate that fails there, too, is rejected, because it
      * shows no bug of the node but an illegal scenario, such as a lease on a stopped clock. */
     struct simulator *reference;
     struct player player;
@@ -56,8 +56,8 @@ struct shrinker {
     struct trials trials;  /* The caller may set its workers and limits, and then closes it. */
 };
 
-/* Takes ownership of the scenario. `reference` may be NULL. Returns false if the scenario does not
- * fail with the signature `wanted` (if that is NULL: does not fail at all), or if memory runs out. */
+/* Takes ownership of the scenario. `reference` may be nullptr. Returns false if the scenario does not
+ * fail with the signature `wanted` (if that is nullptr: does not fail at all), or if memory runs out. */
 bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simulator *reference,
                   struct scenario *scenario, const struct signature *wanted, struct budget *budget);
 /* Returns the scenario, and its ownership, to the caller. */
@@ -99,7 +99,7 @@ static inline bool shrink_has_own_timers(const struct shrinker *k) {
 }
 /* Only the scenarios of timed_scenario.h are. */
 static inline bool shrink_is_timed(const struct scenario *s) {
-    return scenario_find(s, FORM_MANUAL) == NULL;
+    return scenario_find(s, FORM_MANUAL) == nullptr;
 }
 /* True for the head and the liveness phase, which no long span takes with it. */
 bool shrink_is_frame(const struct statement *s);

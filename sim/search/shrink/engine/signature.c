@@ -15,7 +15,7 @@
 #include "search/campaign/known.h"
 
 static void add_warning(struct signature *f, const struct passed_warning *warning) {
-    if (warning == NULL || !warning->violation.is_found) return;
+    if (warning == nullptr || !warning->violation.is_found) return;
     struct text name = text_begin(f->warning, sizeof f->warning);
     violation_add_signature(&name, &warning->violation);
     f->warning_circumstances = warning->circumstances;
@@ -26,7 +26,7 @@ struct signature signature_of_death(int signal_number, const struct crash *crash
                                     const struct passed_warning *warning) {
     struct signature f = {.is_found = true, .signal_number = signal_number, .crash = *crash};
     add_warning(&f, warning);
-    if (place != NULL) f.circumstances = circumstances_of_death(&place->circumstances, place->node);
+    if (place != nullptr) f.circumstances = circumstances_of_death(&place->circumstances, place->node);
     struct text t = text_begin(f.sentence, sizeof f.sentence);
     if (crash->assertion[0] != 0) text_add(&t, "%s", crash->assertion);
     else if (signal_number == SIGVTALRM) text_add(&t, "a node hangs");
@@ -50,7 +50,7 @@ struct signature signature_of(const struct simulator *s, const struct violation 
     f.circumstances = circumstances_of(&s->cluster->circumstances, violation);
     struct text name = text_begin(f.name, sizeof f.name);
     violation_add_signature(&name, violation);
-    if (violation_waiting_for(violation) != NULL) f.waits = describe_waits(s->cluster);
+    if (violation_waiting_for(violation) != nullptr) f.waits = describe_waits(s->cluster);
     snprintf(f.sentence, sizeof f.sentence, "%s", violation->text);
     return f;
 }
@@ -103,14 +103,14 @@ char *signature_write_test(const struct signature *f, const struct scenario *s) 
 }
 
 bool signature_is_known(const struct signature *f, const struct known_list *known) {
-    if (known == NULL) return false;
+    if (known == nullptr) return false;
     if (f->warning[0] != 0 &&
-        known_find_signature(known, f->warning, &f->warning_circumstances) != NULL)
+        known_find_signature(known, f->warning, &f->warning_circumstances) != nullptr)
         return true;
     if (f->signal_number == 0)
-        return known_find_signature(known, f->name, &f->circumstances) != NULL;
+        return known_find_signature(known, f->name, &f->circumstances) != nullptr;
     const struct outcome death = outcome_of_death(f);
-    return known_find(known, &death) != NULL;
+    return known_find(known, &death) != nullptr;
 }
 
 bool signature_matches(const struct signature *a, const struct signature *b) {

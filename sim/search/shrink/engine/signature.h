@@ -22,7 +22,7 @@ struct signature {
     char warning[160];
     struct circumstances warning_circumstances;
     int least_harm; /* Unless it is HARM_NONE, every such harm of that warning matches this one. */
-    /* No failure that one of these entries accepts matches this one. Borrowed; may be NULL. */
+    /* No failure that one of these entries accepts matches this one. Borrowed; may be nullptr. */
     const struct known_list *known;
 };
 
@@ -30,15 +30,15 @@ struct signature {
  * `crash` come from crash_trap_play(). */
 struct signature signature_of(const struct simulator *s, const struct violation *violation,
                               int signal_number, const struct crash *crash);
-/* `place` and `warning` may be NULL. */
+/* `place` and `warning` may be nullptr. */
 struct signature signature_of_death(int signal_number, const struct crash *crash,
                                     const struct cluster_place *place,
                                     const struct passed_warning *warning);
 /* Returns the harm that the failure is if it follows an early warning. `step` is the last one of its run. */
 struct harm signature_as_harm(const struct signature *f, uint64_t step);
-/* Returns the text of the scenario as a kept test for the failure, to be freed, or NULL (kept_test.h). */
+/* Returns the text of the scenario as a kept test for the failure, to be freed, or nullptr (kept_test.h). */
 char *signature_write_test(const struct signature *f, const struct scenario *s);
-/* True if an entry of the list, which may be NULL, accepts the failure. */
+/* True if an entry of the list, which may be nullptr, accepts the failure. */
 bool signature_is_known(const struct signature *f, const struct known_list *known);
 /* True if the texts of commands may matter to the failure: the user has chosen a state machine, or
  * the default one has failed a check. */

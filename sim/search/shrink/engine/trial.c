@@ -33,7 +33,7 @@ void trials_count(struct trials *t, struct budget *budget, uint64_t steps) {
                  : START_STEPS;
     t->replays++;
     budget->spent += steps * node_facts(impl)->event_cost_us;
-    if (t->progress != NULL) t->progress(t->context, *budget);
+    if (t->progress != nullptr) t->progress(t->context, *budget);
 }
 
 /* A worker that has died must be replaced. */
@@ -48,7 +48,7 @@ static void count_trial(struct trials *t, struct budget *budget, const struct tr
 bool trials_are_over(const struct trials *t, struct budget budget) {
     if (t->is_ending) return false;
     if (t->has_given_up) return true;
-    return (budget.limit > 0 && budget.spent >= budget.limit) || (t->stops != NULL && *t->stops) ||
+    return (budget.limit > 0 && budget.spent >= budget.limit) || (t->stops != nullptr && *t->stops) ||
            (t->until > 0 && clock_seconds() > t->until);
 }
 
@@ -88,9 +88,9 @@ static void execute(void *context) {
     t->place = (struct cluster_place){0};
     s->place = s->cluster->place = &t->place;
     s->skips_liveness = t->skips_liveness;
-    s->warning = t->passes_warning ? &t->warning : NULL;
+    s->warning = t->passes_warning ? &t->warning : nullptr;
     t->has_begun = true;
-    t->failure = signature_of(s, t->run(s, t->data), 0, NULL);
+    t->failure = signature_of(s, t->run(s, t->data), 0, nullptr);
     t->events = s->cluster->events;
     t->steps = s->cluster->steps;
     FOR_EACH_NODE (id, cluster_ids(s->cluster))
@@ -101,7 +101,7 @@ static void execute(void *context) {
 
 static void record_death(struct trial *t, int signal_number, const struct crash *crash) {
     t->failure =
-        signature_of_death(signal_number, crash, &t->place, t->passes_warning ? &t->warning : NULL);
+        signature_of_death(signal_number, crash, &t->place, t->passes_warning ? &t->warning : nullptr);
     t->events = t->steps = t->place.step;
 }
 
@@ -111,7 +111,7 @@ static void run_here(struct simulator *s, struct trial *t, const struct signatur
     struct cluster_place *place = s->place;
     struct passed_warning *warning = s->warning;
     int signal_number = signature_trap(wanted, s, execute, &e, HANG_SECONDS, &crash);
-    s->events_max = NULL;
+    s->events_max = nullptr;
     s->skips_liveness = false;
     s->warning = warning;
     s->place = s->cluster->place = place;
@@ -123,10 +123,10 @@ static void run_in_worker(void *context, void *state) {
     static struct simulator s;
     const struct simulator *model = ((const struct trial_search *)context)->trials->simulator;
     struct trial *t = state;
-    if (s.cluster == NULL) {
+    if (s.cluster == nullptr) {
         t->has_new_worker = true;
         subprocess_set_quiet(true);
-        supervisor_simulator_new(&s, model->cluster->impl, model->enabled, NULL);
+        supervisor_simulator_new(&s, model->cluster->impl, model->enabled, nullptr);
     }
     execute(&(struct execution){t, &s});
     simulator_stop(&s);
@@ -173,7 +173,7 @@ static bool prepare_next(void *context, void *state) {
     struct trial *t = state;
     t->run = s->series->run;
     t->screens_stalls = s->trials->simulator->screens_stalls;
-    t->passes_warning = s->trials->simulator->warning != NULL;
+    t->passes_warning = s->trials->simulator->warning != nullptr;
     while (s->next < s->end && !is_over(s)) {
         t->index = s->next++;
         t->events_max = events_max_of(s->series);
@@ -187,7 +187,7 @@ static bool prepare_next(void *context, void *state) {
 /* A node fails over a limit of its files as over any other error. All other limits of raftsim leave
  * a run undecided, or have a signature of their own. */
 static bool is_at_file_limit(const struct signature *f) {
-    return strstr(f->sentence, LIMIT_WORDS) != NULL;
+    return strstr(f->sentence, LIMIT_WORDS) != nullptr;
 }
 
 static void note_near_miss(struct near_miss *best, const struct trial *t) {
@@ -205,7 +205,7 @@ static bool decide(void *context, const void *state) {
     if (*place_of(s->trials, t->hash) != 0) return true; /* An equal candidate ran beside it. */
     bool is_wanted = signature_matches(&t->failure, series->wanted) &&
                      (!is_at_file_limit(&t->failure) || is_at_file_limit(series->wanted));
-    bool is_best = is_wanted && (series->accept == NULL || series->accept(series->context, t));
+    bool is_best = is_wanted && (series->accept == nullptr || series->accept(series->context, t));
     if (is_best) s->accepted = t->index;
     else reject(s->trials, t->hash);
     if (!is_wanted) note_near_miss(&s->trials->near_miss, t);
@@ -215,7 +215,7 @@ static bool decide(void *context, const void *state) {
 
 static void search_here(struct trial_search *s, size_t trial_size) {
     struct trial *t = malloc(trial_size);
-    if (t == NULL) shortage_exit("try a candidate");
+    if (t == nullptr) shortage_exit("try a candidate");
     while (prepare_next(s, t)) {
         run_here(s->trials->simulator, t, s->series->wanted);
         if (!decide(s, t)) break;

@@ -48,7 +48,7 @@ struct trial_series {
      * Returns its hash, or 0 if there is none with that index. It is called ahead of time, so it must have no other effect. */
     uint64_t (*prepare)(void *context, size_t index, struct trial *trial);
     const struct violation *(*run)(struct simulator *s, void *data);
-    /* Gets a candidate that has the wanted failure. Returns true if it is the new best one. NULL accepts it. */
+    /* Gets a candidate that has the wanted failure. Returns true if it is the new best one. nullptr accepts it. */
     bool (*accept)(void *context, const struct trial *trial);
 };
 
@@ -59,10 +59,10 @@ struct trials {
     struct simulator *simulator;
     uint32_t worker_count;
     double until;              /* The deadline, as clock_seconds(); 0: none. */
-    const _Atomic bool *stops; /* A flag that cancels the search; may be NULL. */
+    const _Atomic bool *stops; /* A flag that cancels the search; may be nullptr. */
     bool has_given_up;         /* Ends all searches as those limits do, until it is cleared. */
     bool is_ending;            /* The final trials, which ignore all limits. */
-    /* Called after each trial; may be NULL. */
+    /* Called after each trial; may be nullptr. */
     void (*progress)(void *context, struct budget budget);
     void *context;
 

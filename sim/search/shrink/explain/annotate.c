@@ -53,7 +53,7 @@ static void rename_statement(const struct renaming *r, struct statement *s) {
 
 static uint32_t count_spares(const struct scenario *s) {
     const struct statement *spare = scenario_find(s, FORM_SPARE);
-    return spare == NULL ? 0 : node_set_count(spare->set);
+    return spare == nullptr ? 0 : node_set_count(spare->set);
 }
 
 /* Voters stay voters, and spare nodes spare. */
@@ -178,7 +178,7 @@ static void replace_sessions(struct shrinker *k) {
 
 void annotate_names(struct shrinker *k) {
     replace_sessions(k);
-    if (scenario_find(&k->scenario, FORM_NODE_ONE) == NULL) rename_nodes(k);
+    if (scenario_find(&k->scenario, FORM_NODE_ONE) == nullptr) rename_nodes(k);
     rename_operations(k);
 }
 
@@ -195,12 +195,12 @@ static void add_text(struct statement *s, struct scenario *scenario, const char 
 static void add_head(struct scenario *s, const char *title, const char *section) {
     char reference[80];
     struct statement lines[] = {{.form = FORM_TITLE}, {.form = FORM_REFERENCE}};
-    if (section != NULL && strstr(section, ".h") != NULL)
-        section = NULL; /* A header is no paper. */
-    size_t count = section == NULL ? 1 : 2;
-    const char *before = section != NULL && section[0] == 'D' ? "Dissertation," : "Raft,";
+    if (section != nullptr && strstr(section, ".h") != nullptr)
+        section = nullptr; /* A header is no paper. */
+    size_t count = section == nullptr ? 1 : 2;
+    const char *before = section != nullptr && section[0] == 'D' ? "Dissertation," : "Raft,";
     add_text(&lines[0], s, title);
-    if (section != NULL) {
+    if (section != nullptr) {
         snprintf(reference, sizeof reference, "%s %s", before,
                  section[0] == 'D' ? section + 2 : section);
         add_text(&lines[1], s, reference);
@@ -238,7 +238,7 @@ static void add_fault_summary(struct shrinker *k, uint32_t seen, bool is_minimal
     struct text t = text_begin(words, sizeof words);
     /* A delay of mode timed is no action, so no observer has seen it. */
     for (enum form form = FORM_DELAY_NEXT; form <= FORM_DELAY_LINK; form++)
-        if (scenario_find(&k->scenario, form) != NULL) seen |= 1u << FAULT_DELAY;
+        if (scenario_find(&k->scenario, form) != nullptr) seen |= 1u << FAULT_DELAY;
     fault_summary_describe_removed(seen, k->original_faults, &t);
     add_comment(&k->scenario, position, words);
     t = text_begin(words, sizeof words);
@@ -323,7 +323,7 @@ static void describe_failure(struct shrinker *k, const struct history_observer *
         describe_cluster(c, d);
         d->waits_for[0] = 0; /* Only a stall waits for something. */
     }
-    log_history_describe(&history->lines, v, c->place != NULL ? c->place->node : 0, d);
+    log_history_describe(&history->lines, v, c->place != nullptr ? c->place->node : 0, d);
     violation_logs_write(&(struct log_source){c, &history->applies, &names}, v, d->logs,
                          sizeof d->logs);
 }
@@ -333,17 +333,17 @@ static void replay_to_warning(struct shrinker *k) {
     struct history_observer history = {.observer.observe = observe_history};
     struct passed_warning *warning = k->simulator->warning;
     guarantee_set broken;
-    k->simulator->warning = NULL;
+    k->simulator->warning = nullptr;
     k->simulator->cluster->observer = log_history_begin(&history.lines, &history.observer);
     k->final = shrink_replay(k, &broken);
-    k->simulator->cluster->observer = NULL;
+    k->simulator->cluster->observer = nullptr;
     k->simulator->warning = warning;
     run_history_cite(&history.run, k->simulator->cluster, &k->final.violation);
     describe_failure(k, &history);
 }
 
 bool annotate_scenario(struct shrinker *k, bool is_minimal) {
-    const bool has_harm = k->simulator->warning != NULL;
+    const bool has_harm = k->simulator->warning != nullptr;
     if (has_harm) replay_to_warning(k);
     struct commenter commenter;
     struct fault_summary faults;
@@ -356,7 +356,7 @@ bool annotate_scenario(struct shrinker *k, bool is_minimal) {
     k->simulator->cluster->observer = &commenter.observer;
     guarantee_set broken;
     struct signature failure = shrink_replay(k, &broken);
-    k->simulator->cluster->observer = NULL;
+    k->simulator->cluster->observer = nullptr;
     const bool follows_warning =
         has_harm && failure.is_found && strcmp(failure.warning, k->final.name) == 0;
     if (follows_warning) {
@@ -374,7 +374,7 @@ bool annotate_scenario(struct shrinker *k, bool is_minimal) {
         return false;
     if (!failure.is_found) return true; /* A node that is not deterministic may hold now. */
     add_head(s, failure.sentence,
-             failure.signal_number != 0 ? NULL : check_table[failure.check].section);
+             failure.signal_number != 0 ? nullptr : check_table[failure.check].section);
     size_t head = head_length(s);
     add_blank(s, head);
     explain_recorded_names(s, head + 1);

@@ -33,12 +33,12 @@ static bool can_arrive(const struct cluster *c, const struct packet *p) {
     return c->processes[p->target].is_alive && !network_is_cut(&c->network, p->source, p->target);
 }
 
-/* `delivered` has left the network in this action; NULL: no packet has. */
+/* `delivered` has left the network in this action; nullptr: no packet has. */
 static bool has_late_packet(const struct implied_delays *t, const struct cluster *c,
                             struct timing_mark mark, const struct packet *delivered) {
     const struct network *n = &c->network;
     if (!is_late(t, c, mark.at_us)) return false;
-    if (delivered != NULL && delivered->order < mark.order) return true;
+    if (delivered != nullptr && delivered->order < mark.order) return true;
     uint32_t slot = network_after(n, 0);
     for (; slot != 0 && n->packets[slot].order < mark.order;
          slot = network_after(n, n->packets[slot].order))
@@ -117,7 +117,7 @@ uint32_t implied_delays_observe(struct implied_delays *t, const struct cluster *
         node->is_syncing = is_syncing(c, id);
     }
     const struct packet *delivered =
-        a->type == ACTION_DELIVER && p->fact_count > 0 ? p->packet : NULL;
+        a->type == ACTION_DELIVER && p->fact_count > 0 ? p->packet : nullptr;
     is_delay = is_delay || has_late_packet(t, c, t->older, delivered) ||
                has_late_packet(t, c, t->last, delivered);
     t->last = (struct timing_mark){network_newest(&c->network), t->now_us};

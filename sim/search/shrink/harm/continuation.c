@@ -208,21 +208,21 @@ bool continuation_search(struct shrinker *k, struct simulator *simulator,
                          struct budget *budget, struct scenario *out) {
     struct passed_warning *warning = simulator->warning;
     struct recording r;
-    simulator->warning = NULL;
+    simulator->warning = nullptr;
     recording_with_names(simulator, run, &r);
     simulator->warning = warning;
     struct continuation p = make_plan(simulator->cluster, &r.failure.violation, &r.scenario);
-    const bool has_ended = scenario_find(&r.scenario, FORM_LIVENESS) != NULL;
+    const bool has_ended = scenario_find(&r.scenario, FORM_LIVENESS) != nullptr;
     drop_repeated_times(&r.scenario);
     k->options = (struct pass_options){0};
-    shrink_begin(k, simulator, k->reference, &r.scenario, NULL, budget);
+    shrink_begin(k, simulator, k->reference, &r.scenario, nullptr, budget);
     k->failure = *wanted;
     k->events = 0; /* A continuation may be much longer than its run. */
     p.recorded = k->scenario.statement_count;
     p.read = find_read(&k->scenario, &r.failure.violation);
     const size_t written_max = 48 + 2 * (size_t)node_set_count(p.all);
     bool has_room =
-        !has_ended && !k->scenario.has_failed && k->candidate != NULL && k->played != NULL;
+        !has_ended && !k->scenario.has_failed && k->candidate != nullptr && k->played != nullptr;
     for (size_t i = 0; has_room && i < written_max; i++) has_room = shrink_grow(k);
     const bool is_found =
         has_room &&

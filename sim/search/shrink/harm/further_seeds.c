@@ -13,7 +13,7 @@ void further_seeds_begin(struct further_seeds *f, const struct shrink_input *inp
     *f = (struct further_seeds){.input = input, .config = *config, .campaign = *input->further};
     struct profile_request *request = &f->campaign.request;
     campaign_set_node(&f->campaign, input->impl);
-    f->campaign.picks = NULL;
+    f->campaign.picks = nullptr;
     f->campaign.ignored = config->ignored;
     if (config->nodes > 1) request->nodes_min = profile_usual_nodes(request);
 }
@@ -24,7 +24,7 @@ static uint64_t seed_at(const struct further_seeds *f, size_t index) {
 
 /* Only the run of a seed has fault rates and a kind. */
 static enum turn turn_at(const struct further_seeds *f, size_t index) {
-    return f->input->campaign != NULL ? (enum turn)(index % TURN_COUNT) : TURN_OF_CAMPAIGN;
+    return f->input->campaign != nullptr ? (enum turn)(index % TURN_COUNT) : TURN_OF_CAMPAIGN;
 }
 
 static void draw(const struct further_seeds *f, size_t index, struct cluster_config *config,
@@ -33,12 +33,12 @@ static void draw(const struct further_seeds *f, size_t index, struct cluster_con
     struct campaign c = f->campaign;
     if (turn_at(f, index) == TURN_OF_SETTINGS) {
         *config = input->config;
-        choices_random(choices, seed_at(f, index), &input->choices.u.random.probabilities, NULL);
+        choices_random(choices, seed_at(f, index), &input->choices.u.random.probabilities, nullptr);
         return;
     }
     if (turn_at(f, index) == TURN_OF_KIND)
         c.request.profile = campaign_kind(input->campaign, input->seed);
-    campaign_draw(&c, seed_at(f, index), NULL, config, choices);
+    campaign_draw(&c, seed_at(f, index), nullptr, config, choices);
     if (input->keeps_options) config->options = f->config.options;
 }
 
@@ -47,7 +47,7 @@ static uint64_t prepare_seed(void *context, size_t index, struct trial *trial) {
     const struct further_seeds *f = context;
     struct seed_trial *run = (struct seed_trial *)trial->data;
     draw(f, index, &run->config, &run->choices);
-    if (config_problem(&run->config) != NULL || run->config.warm_up > f->config.warm_up) return 0;
+    if (config_problem(&run->config) != nullptr || run->config.warm_up > f->config.warm_up) return 0;
     return hash_words(0, (uint64_t[]){index}, 1) | 1;
 }
 
@@ -64,7 +64,7 @@ bool further_seeds_next(struct further_seeds *f, struct trials *t, const struct 
     if (index == INDEX_END) return false;
     f->next = index + 1;
     draw(f, index, &out->config, &out->choices);
-    out->scenario = NULL;
+    out->scenario = nullptr;
     out->campaign = f->input->further;
     text_add(origin, "run %zu of the search", index + 1);
     return true;

@@ -19,7 +19,7 @@ static size_t without_form(struct shrinker *k, const void *context, size_t form)
 }
 
 void drop_workload(struct shrinker *k) {
-    shrink_search(k, without_form, NULL, FORM_WORKLOAD, FORM_WORKLOAD + 1);
+    shrink_search(k, without_form, nullptr, FORM_WORKLOAD, FORM_WORKLOAD + 1);
 }
 
 void drop_maintenance(struct shrinker *k) {
@@ -38,7 +38,7 @@ void drop_maintenance(struct shrinker *k) {
 
 void drop_kinds(struct shrinker *k) {
     for (size_t form = FORM_NONE + 1; form < FORM_COUNT; form++)
-        form = shrink_search(k, without_form, NULL, form, FORM_COUNT);
+        form = shrink_search(k, without_form, nullptr, form, FORM_COUNT);
 }
 
 /* Removes the selected statements on their own, from spans of halving size. The second half comes
@@ -88,7 +88,7 @@ static size_t without_refused(struct shrinker *k, const void *context, size_t in
     return kept < count ? kept : 0;
 }
 
-void drop_refused(struct shrinker *k) { shrink_search(k, without_refused, NULL, 0, 2); }
+void drop_refused(struct shrinker *k) { shrink_search(k, without_refused, nullptr, 0, 2); }
 
 /* ---- the beginning ---- */
 
@@ -151,7 +151,7 @@ static size_t with_beginning(struct shrinker *k, const void *context, size_t dou
 
 void drop_end(struct shrinker *k) {
     enum { DOUBLINGS_MAX = 16 };
-    shrink_search(k, with_beginning, NULL, 0, DOUBLINGS_MAX);
+    shrink_search(k, with_beginning, nullptr, 0, DOUBLINGS_MAX);
 }
 
 /* Keeps the first `kept` statements, and then floods the node of the last one, at its time. */
@@ -170,8 +170,8 @@ static bool try_flood(struct shrinker *k, size_t kept) {
  * or the liveness phase provides them all. It lasts once it has formed, so bisection finds the statement
  * that completes it. */
 void drop_pile_up(struct shrinker *k) {
-    if (strstr(k->failure.name, "/deadlock-behind-a-lock") == NULL) return;
-    if (scenario_find(&k->scenario, FORM_LIVENESS) != NULL) return;
+    if (strstr(k->failure.name, "/deadlock-behind-a-lock") == nullptr) return;
+    if (scenario_find(&k->scenario, FORM_LIVENESS) != nullptr) return;
     for (size_t too_few = 0; too_few + 2 < k->scenario.statement_count && !shrink_is_over(k);) {
         const size_t middle = too_few + (k->scenario.statement_count - 1 - too_few) / 2;
         if (!try_flood(k, middle)) too_few = middle;
@@ -287,5 +287,5 @@ void drop_pairs(struct shrinker *k) {
     const size_t end = (size_t)SHRINK_SHORT_MAX * SHRINK_SHORT_MAX;
     if (shrink_is_long(k)) return;
     for (size_t index = 0; index < end; index += SHRINK_SHORT_MAX - index % SHRINK_SHORT_MAX)
-        index = shrink_search(k, without_pair, NULL, index, end);
+        index = shrink_search(k, without_pair, nullptr, index, end);
 }

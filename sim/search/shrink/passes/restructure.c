@@ -90,7 +90,7 @@ static void take_oldest_packets(struct shrinker *k) {
 }
 
 static bool may_change_voters(const struct shrinker *k) {
-    return !k->keeps_odd_voters && scenario_find(&k->scenario, FORM_NODE_ONE) == NULL;
+    return !k->keeps_odd_voters && scenario_find(&k->scenario, FORM_NODE_ONE) == nullptr;
 }
 
 /* The first actions give way to the election of the node that leads after them. One node may miss that election,

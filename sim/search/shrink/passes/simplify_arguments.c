@@ -126,7 +126,7 @@ static text_id round_value(struct scenario *s, const struct statement *line) {
     struct settings given = {0};
     char value[80];
     struct text t = text_begin(value, sizeof value);
-    if (setting->words != NULL || setting->kind == CONFIG_NODES) return 0;
+    if (setting->words != nullptr || setting->kind == CONFIG_NODES) return 0;
     if (!setting_apply(setting, 0, scenario_text(s, line->value), &given, &t)) return 0;
     for (const struct config_field *f = config_fields; f < config_fields + CONFIG_FIELD_COUNT;
          f++) {
@@ -175,7 +175,7 @@ static void lower_option(struct shrinker *k, size_t i) {
     const struct statement s = k->scenario.statements[i];
     const struct host_option *option =
         declared_option_find(k->simulator->cluster->impl, scenario_text(&k->scenario, s.name));
-    uint32_t position = option != NULL ? declared_option_position(option, s.option_value) : 0;
+    uint32_t position = option != nullptr ? declared_option_position(option, s.option_value) : 0;
     for (uint32_t earlier = 1; earlier < position; earlier++) {
         shrink_copy(k);
         k->candidate[i].count = option->values[earlier];

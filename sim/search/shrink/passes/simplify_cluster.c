@@ -50,9 +50,9 @@ static bool drop_nodes(struct shrinker *k, node_id first, bool is_voter, node_id
 void simplify_nodes(struct shrinker *k) {
     const struct statement *cluster = scenario_find(&k->scenario, FORM_CLUSTER);
     const struct statement *spare = scenario_find(&k->scenario, FORM_SPARE);
-    uint32_t spares = spare == NULL ? 0 : node_set_count(spare->set);
+    uint32_t spares = spare == nullptr ? 0 : node_set_count(spare->set);
     /* In a mixed cluster, a number stands for an implementation. */
-    if (cluster == NULL || scenario_find(&k->scenario, FORM_NODE_ONE) != NULL) return;
+    if (cluster == nullptr || scenario_find(&k->scenario, FORM_NODE_ONE) != nullptr) return;
     for (uint32_t id = (uint32_t)cluster->count + spares; id > 0; id--) {
         cluster = scenario_find(&k->scenario, FORM_CLUSTER);
         bool is_voter = id <= cluster->count;

@@ -12,9 +12,9 @@ static void lower_compact_after(struct shrinker *k) {
     for (size_t i = 0; i < k->scenario.statement_count; i++) {
         const struct statement *s = &k->scenario.statements[i];
         if (!shrink_is_setting(k, s, "compact-after")) continue;
-        unsigned long now = strtoul(scenario_text(&k->scenario, s->value), NULL, 10);
+        unsigned long now = strtoul(scenario_text(&k->scenario, s->value), nullptr, 10);
         for (size_t j = 0; j < sizeof values / sizeof values[0]; j++) {
-            if (strtoul(values[j], NULL, 10) >= now) return;
+            if (strtoul(values[j], nullptr, 10) >= now) return;
             text_id value = scenario_add_text(&k->scenario, values[j], strlen(values[j]));
             shrink_copy(k);
             k->candidate[i].value = value;
@@ -55,5 +55,5 @@ static size_t with_snapshots(struct shrinker *k, const void *context, size_t ind
 void simplify_snapshots(struct shrinker *k) {
     enum { CANDIDATES = 8 };
     lower_compact_after(k);
-    shrink_search(k, with_snapshots, NULL, 0, CANDIDATES);
+    shrink_search(k, with_snapshots, nullptr, 0, CANDIDATES);
 }

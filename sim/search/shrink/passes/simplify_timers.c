@@ -149,7 +149,7 @@ bool simplify_has_few_overdue(const struct shrinker *k) {
 
 /* A few timers are worth their replays even after the budget is spent. */
 bool simplify_overdue_timers(struct shrinker *k) {
-    const bool is_cancelled = k->trials.stops != NULL && *k->trials.stops;
+    const bool is_cancelled = k->trials.stops != nullptr && *k->trials.stops;
     bool has_changed = false;
     if (shrink_is_long(k)) return false;
     k->trials.is_ending = simplify_has_few_overdue(k) && !is_cancelled;

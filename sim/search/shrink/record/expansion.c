@@ -14,8 +14,8 @@ static bool depends_on_seed(struct trials *t, struct budget *budget, const struc
 
 bool expansion_record(struct trials *t, struct budget *budget, const struct scenario *s,
                       const struct signature *failure, struct recording *out) {
-    if (scenario_find(s, FORM_LIVENESS) == NULL) return false;
-    if (scenario_find(s, FORM_FINALLY_ROUND) == NULL && !depends_on_seed(t, budget, s, failure))
+    if (scenario_find(s, FORM_LIVENESS) == nullptr) return false;
+    if (scenario_find(s, FORM_FINALLY_ROUND) == nullptr && !depends_on_seed(t, budget, s, failure))
         return false;
     recording_with_liveness_actions(t->simulator, s, out);
     trials_count(t, budget, t->simulator->cluster->steps);

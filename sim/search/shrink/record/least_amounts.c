@@ -12,7 +12,7 @@ bool least_amounts_choose(const struct node_impl *impl, struct option_values *op
         uint64_t least = present;
         for (uint32_t j = 0; j < option->count; j++)
             if (option->values[j] != 0 && option->values[j] < least) least = option->values[j];
-        if (least < present && option_values_set(options, option->name, least) == NULL)
+        if (least < present && option_values_set(options, option->name, least) == nullptr)
             has_changed = true;
     }
     return has_changed;

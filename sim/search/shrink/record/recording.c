@@ -21,7 +21,7 @@ struct recorded {
     const struct cluster_config *config;
     struct choices *choices;
     struct run_result result;
-    const struct scenario *scenario; /* NULL: it is a run of a configuration. */
+    const struct scenario *scenario; /* nullptr: it is a run of a configuration. */
     struct play_options options;
     struct play_result played;
     size_t liveness_statements;   /* The actions of the liveness phase in the last recording. */
@@ -33,7 +33,7 @@ static struct player recorded_player;
 
 static void run(void *context) {
     struct recorded *r = context;
-    if (r->scenario != NULL)
+    if (r->scenario != nullptr)
         scenario_play(&recorded_player, r->simulator, r->scenario, &r->options, &r->played);
     else run_execute(r->simulator, r->config, r->choices, &r->result);
 }
@@ -88,8 +88,8 @@ static void observe_traffic(struct observer *self, const struct cluster *c,
     uint64_t *hash = &((struct traffic *)self)->hash;
     const struct packet *packet = p->packet;
     char label[256] = "";
-    if (packet == NULL) return;
-    if (c->impl->describe != NULL)
+    if (packet == nullptr) return;
+    if (c->impl->describe != nullptr)
         c->impl->describe(packet->bytes, packet->size, label, sizeof label);
     uint64_t words[] = {p->action->type, packet->source, packet->target, packet->size};
     *hash = XXH3_64bits_withSeed(label, strlen(label),
@@ -105,8 +105,8 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     struct crash crash;
     check_set enabled = r->simulator->enabled;
     recorder_begin(&recorder, &out->scenario, title, c->impl->name, config);
-    if (r->scenario != NULL) recorder_copy_head(r->scenario, &out->scenario);
-    if (r->scenario != NULL) enabled &= check_list_read(r->scenario);
+    if (r->scenario != nullptr) recorder_copy_head(r->scenario, &out->scenario);
+    if (r->scenario != nullptr) enabled &= check_list_read(r->scenario);
     check_list_add(&out->scenario, enabled);
     recorder.keeps_liveness = ending == ENDING_WITH_LIVENESS_ACTIONS;
     recorder.is_exact = ending == ENDING_EXACT;
@@ -114,8 +114,8 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     struct traffic traffic = {.observer = {observe_traffic, &recorder.observer}};
     c->observer = &traffic.observer;
     int signal_number = crash_trap_play(r->simulator, run, r, SECONDS_MAX, &crash);
-    c->observer = NULL;
-    const struct violation *v = r->scenario != NULL ? &r->played.violation : &r->result.violation;
+    c->observer = nullptr;
+    const struct violation *v = r->scenario != nullptr ? &r->played.violation : &r->result.violation;
     out->failure = signature_of(r->simulator, v, signal_number, &crash);
     out->loses_failure = false;
     out->config = *config;
@@ -125,7 +125,7 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     r->liveness_statements = out->scenario.statement_count - recorder.liveness_from;
     if (signal_number != 0) recorder_end_by_death(&recorder, c);
     else recorder_end(&recorder, c, v->is_found ? (int)v->check : -1);
-    if (r->scenario != NULL && signature_involves_machine(&out->failure, c->impl))
+    if (r->scenario != nullptr && signature_involves_machine(&out->failure, c->impl))
         restore_texts(r->simulator, r->scenario, &out->scenario);
 }
 
@@ -160,7 +160,7 @@ bool recording_repeats_run(struct simulator *s, const struct recording *recordin
     if (recording->failure.is_found) return !recording->loses_failure;
     s->cluster->observer = &traffic.observer;
     play_recording(s, &recording->scenario, setup_seed(&recording->scenario), &played);
-    s->cluster->observer = NULL;
+    s->cluster->observer = nullptr;
     return played.skipped == 0 && traffic.hash == recording->traffic;
 }
 
@@ -217,7 +217,7 @@ static bool find_seed(struct simulator *s, struct recording *recording) {
 static void record_again(struct recorded *r, const char *title, const struct cluster_config *config,
                          enum ending ending, struct recording *out) {
     scenario_free(&out->scenario);
-    if (r->choices != NULL) *r->choices = r->first_choices;
+    if (r->choices != nullptr) *r->choices = r->first_choices;
     record_once(r, title, config, ending, out);
 }
 
@@ -233,12 +233,12 @@ static void record_again(struct recorded *r, const char *title, const struct clu
 static void record(struct recorded *r, const char *title, const struct cluster_config *config,
                    struct recording *out) {
     enum { DEEP_STATEMENTS = 5000 };
-    if (r->choices != NULL) r->first_choices = *r->choices;
+    if (r->choices != nullptr) r->first_choices = *r->choices;
     record_once(r, title, config, ENDING_PLAIN, out);
     /* The replay of a hang would take another minute. */
     if (!out->failure.is_found || out->failure.signal_number == SIGVTALRM) return;
     const struct cluster *c = r->simulator->cluster;
-    const bool has_liveness = scenario_find(&out->scenario, FORM_LIVENESS) != NULL;
+    const bool has_liveness = scenario_find(&out->scenario, FORM_LIVENESS) != nullptr;
     const bool applies[] = {
         [ENDING_WITH_LIVENESS_ACTIONS] = has_liveness && !r->is_brief,
         [ENDING_EXACT] = c->is_liveness_phase && out->failure.signal_number == 0,
@@ -290,7 +290,7 @@ static struct cluster_config recorded_config(const struct simulator *s,
     if (variation_is_wanted(scenario, seed)) variation_reseed(s->cluster->impl, seed, &config);
     /* In mode timed, the seed of the scenario is also that of its nodes. */
     const bool has_node_seed = s->cluster->impl->is_strict || node_has_machine(s->cluster->impl);
-    if (config.node_seed == 0 && has_node_seed && scenario_find(scenario, FORM_MANUAL) == NULL)
+    if (config.node_seed == 0 && has_node_seed && scenario_find(scenario, FORM_MANUAL) == nullptr)
         config.node_seed = (uint32_t)seed;
     return config;
 }
@@ -326,7 +326,7 @@ void recording_of_scenario(struct simulator *s, const struct scenario *scenario,
     r.options.is_lenient = scenario_is_reproducer(scenario);
     check_set enabled = s->enabled;
     s->enabled &= ~earlier_checks(r);
-    record(&r, title != NULL ? scenario_text(scenario, title->name) : "A recorded scenario",
+    record(&r, title != nullptr ? scenario_text(scenario, title->name) : "A recorded scenario",
            &config, out);
     s->enabled = enabled;
 }

@@ -15,7 +15,7 @@ void short_runs_draw(const struct short_runs *runs, struct short_run run,
         config->compact_after = SOON_COMPACT_AFTER;
     if (run.seed % 2 == 1 && !runs->keeps_options)
         least_amounts_choose(runs->impl, &config->options);
-    choices_random(choices, run.seed, &runs->choices->u.random.probabilities, NULL);
+    choices_random(choices, run.seed, &runs->choices->u.random.probabilities, nullptr);
 }
 
 /* ---- seeds as trials ---- */
@@ -29,7 +29,7 @@ static uint64_t prepare_short_seed(void *context, size_t seed, struct trial *tri
     const struct short_search *search = context;
     struct seed_trial *c = (struct seed_trial *)trial->data;
     short_runs_draw(search->runs, (struct short_run){seed, search->steps}, &c->config, &c->choices);
-    if (config_problem(&c->config) != NULL) return 0;
+    if (config_problem(&c->config) != nullptr) return 0;
     trial->skips_liveness = !search->runs->has_ended_faults;
     return hash_words(0, (uint64_t[]){seed, search->steps}, 2) | 1;
 }

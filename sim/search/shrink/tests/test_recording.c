@@ -81,7 +81,7 @@ static uint64_t hash_events(const struct scenario *s) {
     simulator.cluster->observer = &observer;
     scenario_play(&player, &simulator, s, &(struct play_options){.seed = 1, .is_lenient = true},
                   &result);
-    simulator.cluster->observer = NULL;
+    simulator.cluster->observer = nullptr;
     return hash_words(0, node_hashes, NODE_MAX + 1);
 }
 
@@ -99,10 +99,10 @@ Test(recording, keeps_the_time_and_order_of_events_in_mode_timed, .fini = end) {
         struct choice_probabilities probabilities;
         struct choices choices;
         profile_draw(&request, seed, &config, &probabilities);
-        choices_random(&choices, seed, &probabilities, NULL);
+        choices_random(&choices, seed, &probabilities, nullptr);
         recording_of_run(&simulator, &config, &choices, "A run", &recorded);
         const struct statement *end = scenario_find(&recorded.scenario, FORM_END_FAULTS);
-        compared_us = end != NULL ? end->clause_us : simulator.cluster->clock_us;
+        compared_us = end != nullptr ? end->clause_us : simulator.cluster->clock_us;
         const uint64_t manual = hash_events(&recorded.scenario);
         cr_assert(timed_scenario_convert(&simulator, &recorded.config, &recorded.scenario));
         cr_expect_eq(hash_events(&recorded.scenario), manual, "seed %d", (int)seed);

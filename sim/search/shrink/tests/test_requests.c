@@ -51,7 +51,7 @@ static void begin(const char *text) {
     impl.name = "touchy";
     cr_assert(simulator_new(&simulator, &impl, CHECK_ALL));
     cr_assert(scenario_parse(text, strlen(text), &s, &errors), "%s", errors.items[0].text);
-    cr_assert(shrink_begin(&k, &simulator, NULL, &s, NULL, &unlimited));
+    cr_assert(shrink_begin(&k, &simulator, nullptr, &s, nullptr, &unlimited));
 }
 
 static void end(void) {
@@ -99,6 +99,6 @@ Test(requests, the_input_keeps_its_own, .fini = end) {
     bool is_named = false;
     for (size_t i = 0; i < k.scenario.statement_count; i++)
         is_named |= strstr(scenario_text(&k.scenario, k.scenario.statements[i].comment),
-                           "can elect") != NULL;
+                           "can elect") != nullptr;
     cr_expect(is_named);
 }

@@ -22,7 +22,7 @@ static struct signature failure;
 static struct signature execute(const struct cluster_config *c, struct choices consumed) {
     struct run_result result;
     run_execute(&simulator, c, &consumed, &result);
-    return signature_of(&simulator, &result.violation, 0, NULL);
+    return signature_of(&simulator, &result.violation, 0, nullptr);
 }
 
 /* Takes the first seed that fails. */
@@ -38,7 +38,7 @@ static struct short_runs begin_runs(uint64_t work_max) {
         struct choice_probabilities probabilities;
         cr_assert_lt(seed, 500);
         profile_draw(&request, seed, &config, &probabilities);
-        choices_random(&choices, seed, &probabilities, NULL);
+        choices_random(&choices, seed, &probabilities, nullptr);
         failure = execute(&config, choices);
     }
     trials = (struct trials){.simulator = &simulator};

@@ -48,7 +48,7 @@ static void load(const char *mutant, struct scenario *out) {
 }
 
 static void reread(struct scenario *s) {
-    char *text = NULL;
+    char *text = nullptr;
     size_t size = 0;
     struct scenario_errors errors;
     FILE *file = open_memstream(&text, &size);
@@ -88,7 +88,7 @@ static size_t shrink_with_strategy(const struct allowance *b, int strategy) {
     k.trials.replays = 0;
     k.options.counts_packets = strategy & 1;
     k.options.starts_forward = strategy & 2;
-    cr_assert(shrink_begin(&k, &faulty, &correct, &s, NULL, &unlimited), "%s does not fail",
+    cr_assert(shrink_begin(&k, &faulty, &correct, &s, nullptr, &unlimited), "%s does not fail",
               b->mutant);
     shrink_and_annotate(&k);
     s = shrink_end(&k);
@@ -134,7 +134,7 @@ Test(shrink, needs_a_failure) {
     cr_assert(scenario_parse_line(&s, "cluster 3", &error));
     cr_assert(scenario_parse_line(&s, "mode manual", &error));
     cr_assert(scenario_parse_line(&s, "timeout n1", &error));
-    cr_assert(!shrink_begin(&k, &correct, NULL, &s, NULL, &unlimited));
+    cr_assert(!shrink_begin(&k, &correct, nullptr, &s, nullptr, &unlimited));
     s = shrink_end(&k);
     scenario_free(&s);
     simulator_free(&correct);
@@ -155,7 +155,7 @@ static void expect_summary(const char *last_line, const char *words) {
     fault_summary_begin(&faults);
     correct.cluster->observer = &faults.observer;
     play(&correct, &s, false);
-    correct.cluster->observer = NULL;
+    correct.cluster->observer = nullptr;
     fault_summary_end(&faults, correct.cluster);
     fault_summary_describe(faults.seen, true, &out);
     cr_expect_str_eq(summary, words, "%s: %s", last_line, summary);
@@ -216,12 +216,12 @@ Test(shrink, stall_keeps_its_reason) {
     read_lines("cluster 3\nmode manual\ntimeout n1\nsettle\npropose n1 \"x=1\"\n"
                "propose n1 \"x=2\"\nsettle\nheartbeat n1\nsettle\ncrash n1\ncalm\n",
                &s);
-    cr_assert(shrink_begin(&k, &faulty, NULL, &s, NULL, &unlimited));
+    cr_assert(shrink_begin(&k, &faulty, nullptr, &s, nullptr, &unlimited));
     shrink_and_annotate(&k);
     s = shrink_end(&k);
     struct play_result result = play(&faulty, &s, true);
     cr_assert(result.violation.is_found && result.violation.check == CHECK_PROGRESS);
-    cr_assert(strstr(result.violation.text, "no leader") != NULL, "%s", result.violation.text);
+    cr_assert(strstr(result.violation.text, "no leader") != nullptr, "%s", result.violation.text);
     cr_assert(shrink_length(&s) < 9, "%zu", shrink_length(&s));
     scenario_free(&s);
     simulator_free(&faulty);
@@ -271,11 +271,11 @@ Test(shrink, stall_that_needs_its_timers) {
         struct recording r;
         cr_assert_leq(seed, SEEDS_MAX);
         profile_draw(&request, seed, &config, &probabilities);
-        choices_random(&choices, seed, &probabilities, NULL);
+        choices_random(&choices, seed, &probabilities, nullptr);
         recording_of_run(&faulty, &config, &choices, "A run", &r);
         if (r.failure.is_found && r.failure.check == CHECK_PROGRESS) {
             stalls++;
-            cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure, &unlimited));
+            cr_assert(shrink_begin(&k, &faulty, nullptr, &r.scenario, &r.failure, &unlimited));
             r.scenario = shrink_end(&k);
         }
         scenario_free(&r.scenario);
@@ -288,21 +288,21 @@ Test(shrink, stall_that_needs_its_timers) {
 Test(shrink, plain_numbers_and_a_plain_liveness_phase) {
     static struct shrinker k;
     struct scenario s;
-    char *text = NULL;
+    char *text = nullptr;
     size_t size = 0;
     cr_assert(simulator_new(&faulty, node_find("mutant:D01"), CHECK_ALL));
     read_lines(
         "cluster 3\nmode manual\nset check-quorum on\nset compact-after 37\n"
         "workload rate 185/s clients 3\ntimeout n1\nsettle\noutside n1 hung\ncalm handover n2\n",
         &s);
-    cr_assert(shrink_begin(&k, &faulty, NULL, &s, NULL, &unlimited));
+    cr_assert(shrink_begin(&k, &faulty, nullptr, &s, nullptr, &unlimited));
     shrink_and_annotate(&k);
     s = shrink_end(&k);
     FILE *file = open_memstream(&text, &size);
     scenario_print(&s, file);
     fclose(file);
-    cr_expect(strstr(text, "rate 100/s") != NULL &&
-                  strstr(text, "\nliveness  # includes steps ") != NULL,
+    cr_expect(strstr(text, "rate 100/s") != nullptr &&
+                  strstr(text, "\nliveness  # includes steps ") != nullptr,
               "%s", text);
     free(text);
     scenario_free(&s);
@@ -326,7 +326,7 @@ static void record_seed(uint64_t seed, struct recording *out) {
     struct choice_probabilities probabilities;
     struct choices choices;
     profile_draw(&request, seed, &config, &probabilities);
-    choices_random(&choices, seed, &probabilities, NULL);
+    choices_random(&choices, seed, &probabilities, nullptr);
     recording_of_run(&faulty, &config, &choices, "A run", out);
 }
 
@@ -343,8 +343,8 @@ static struct shrink_result shrink_with_driver(const char *node, struct scenario
                                  .enabled = CHECK_ALL,
                                  .scenario = s,
                                  .seed = 1};
-    cr_assert(shrink_driver_run(&input, ignore_progress, NULL, &result));
-    cr_assert(result.text != NULL && !result.has_died && !result.is_cut_short);
+    cr_assert(shrink_driver_run(&input, ignore_progress, nullptr, &result));
+    cr_assert(result.text != nullptr && !result.has_died && !result.is_cut_short);
     scenario_free(s);
     return result;
 }
@@ -356,7 +356,7 @@ Test(shrink, run_tries_all_strategies) {
     cr_assert(scenario_load(RECORDED "/C01.scn", &s, stderr));
     struct shrink_result r = shrink_with_driver("mutant:C01", &s);
     cr_expect_eq(r.state->length, 4, "%zu statements", r.state->length);
-    cr_expect(strstr(r.text, "cluster 3\n") != NULL, "%s", r.text);
+    cr_expect(strstr(r.text, "cluster 3\n") != nullptr, "%s", r.text);
     shrink_result_free(&r);
 }
 
@@ -377,7 +377,7 @@ static struct shrink_result shrink_sole_leader(const char *pre_vote) {
 /* Goal: a scenario has fewer than three voters if that makes it much shorter. */
 Test(shrink, one_voter_is_enough_if_that_is_much_shorter) {
     struct shrink_result r = shrink_sole_leader("on");
-    cr_expect(strstr(r.text, "cluster 1\n") != NULL, "%s", r.text);
+    cr_expect(strstr(r.text, "cluster 1\n") != nullptr, "%s", r.text);
     shrink_result_free(&r);
 }
 
@@ -397,8 +397,8 @@ Test(shrink, a_power_loss_that_loses_nothing_becomes_a_kill) {
     struct scenario_errors errors;
     cr_assert(scenario_parse(text, strlen(text), &s, &errors));
     struct shrink_result r = shrink_with_driver("mutant:ST14", &s);
-    cr_expect(strstr(r.text, "interrupt n4 write 2 kill") != NULL, "%s", r.text);
-    cr_expect(strstr(r.text, "Faults in this scenario: crashes.") != NULL, "%s", r.text);
+    cr_expect(strstr(r.text, "interrupt n4 write 2 kill") != nullptr, "%s", r.text);
+    cr_expect(strstr(r.text, "Faults in this scenario: crashes.") != nullptr, "%s", r.text);
     cr_expect_eq(r.state->length, 1);
     shrink_result_free(&r);
 }
@@ -412,7 +412,7 @@ Test(shrink, keeps_the_time_that_matters) {
     cr_assert(simulator_new(&faulty, &late, CHECK_ALL));
     record_seed(1, &r);
     cr_assert(r.failure.is_found && r.failure.check == CHECK_CONTRACT);
-    cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure, &unlimited));
+    cr_assert(shrink_begin(&k, &faulty, nullptr, &r.scenario, &r.failure, &unlimited));
     shrink_and_annotate(&k);
     struct scenario s = shrink_end(&k);
     for (size_t i = 0; i < s.statement_count; i++) times += s.statements[i].clause == CLAUSE_AT;
@@ -439,12 +439,12 @@ Test(shrink, death_of_a_node) {
     cr_assert(simulator_new(&faulty, &deadly, CHECK_ALL));
     record_seed(1, &r);
     cr_assert(r.failure.is_found && r.failure.signal_number == SIGSEGV);
-    cr_assert(scenario_find(&r.scenario, FORM_DEATH) != NULL);
-    cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure, &unlimited));
+    cr_assert(scenario_find(&r.scenario, FORM_DEATH) != nullptr);
+    cr_assert(shrink_begin(&k, &faulty, nullptr, &r.scenario, &r.failure, &unlimited));
     shrink_and_annotate(&k);
     struct scenario s = shrink_end(&k);
     reread(&s);
-    cr_assert(scenario_find(&s, FORM_DEATH) != NULL);
+    cr_assert(scenario_find(&s, FORM_DEATH) != nullptr);
     cr_assert(shrink_length(&s) <= 8, "%zu", shrink_length(&s));
     scenario_free(&s);
     simulator_free(&faulty);
@@ -478,11 +478,11 @@ Test(shrink, death_that_ends_the_process) {
         cr_assert(simulator_new(&faulty, &fatal, CHECK_ALL));
         record_seed(1, &r);
         cr_assert(r.failure.is_found && r.failure.signal_number != 0);
-        cr_assert(scenario_find(&r.scenario, FORM_DEATH) != NULL);
-        cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure, &unlimited));
+        cr_assert(scenario_find(&r.scenario, FORM_DEATH) != nullptr);
+        cr_assert(shrink_begin(&k, &faulty, nullptr, &r.scenario, &r.failure, &unlimited));
         shrink_and_annotate(&k);
         struct scenario s = shrink_end(&k);
-        cr_assert(scenario_find(&s, FORM_DEATH) != NULL);
+        cr_assert(scenario_find(&s, FORM_DEATH) != nullptr);
         cr_assert(shrink_length(&s) >= 6 && shrink_length(&s) <= 8, "%zu", shrink_length(&s));
         scenario_free(&s);
         simulator_free(&faulty);
@@ -495,7 +495,7 @@ Test(shrink, needs_the_same_failure) {
     struct scenario s;
     struct signature other = {.is_found = true, .check = CHECK_ELECTION_SAFETY};
     load("C01", &s);
-    cr_assert(!shrink_begin(&k, &faulty, NULL, &s, &other, &unlimited) && k.failure.is_found);
+    cr_assert(!shrink_begin(&k, &faulty, nullptr, &s, &other, &unlimited) && k.failure.is_found);
     s = shrink_end(&k);
     scenario_free(&s);
     simulator_free(&faulty);

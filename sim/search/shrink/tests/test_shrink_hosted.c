@@ -62,7 +62,7 @@ static bool begin(const char *text) {
     cr_assert(simulator_new(&simulator, &impl, CHECK_ALL));
     cr_assert(scenario_parse(text, strlen(text), &s, &errors), "%s", errors.items[0].text);
     k.options.voters_min = 3;
-    return shrink_begin(&k, &simulator, NULL, &s, NULL, &unlimited);
+    return shrink_begin(&k, &simulator, nullptr, &s, nullptr, &unlimited);
 }
 
 static void end(void) {
@@ -154,7 +154,7 @@ Test(hosted, a_snapshot_replaces_the_commands_that_fill_the_log, .fini = end) {
     begin_lagging("propose n1 \"x=", "\"\nsettle\n", (int)node_raft.log_max, "");
     shrink_run(&k);
     const char *text = text_of(k.scenario.statements, k.scenario.statement_count);
-    cr_expect(shrink_length(&k.scenario) <= 8 && strstr(text, "\nsnapshot n") != NULL, "%s", text);
+    cr_expect(shrink_length(&k.scenario) <= 8 && strstr(text, "\nsnapshot n") != nullptr, "%s", text);
 }
 
 /* Goal: each replay that still stalls is costly, so one replay removes the end of a long scenario, one
@@ -173,7 +173,7 @@ Test(hosted, a_stall_shrinks_in_large_steps, .fini = end) {
     drop_maintenance(&k);
     const char *shrunk = text_of(k.scenario.statements, k.scenario.statement_count);
     cr_expect_eq(shrink_length(&k.scenario), 17, "%s", shrunk);
-    cr_expect(strstr(shrunk, "set ") == NULL && strstr(shrunk, "\nliveness\n") != NULL, "%s",
+    cr_expect(strstr(shrunk, "set ") == nullptr && strstr(shrunk, "\nliveness\n") != nullptr, "%s",
               shrunk);
     cr_expect_eq(k.trials.replays, 3);
 }
@@ -195,8 +195,8 @@ static struct shrink_result shrink_seed(const char *node, uint64_t seed, uint64_
     struct choice_probabilities probabilities;
     struct shrink_result result;
     profile_draw(&request, seed, &input.config, &probabilities);
-    choices_random(&input.choices, seed, &probabilities, NULL);
-    cr_assert(shrink_driver_run(&input, ignore_progress, NULL, &result));
+    choices_random(&input.choices, seed, &probabilities, nullptr);
+    cr_assert(shrink_driver_run(&input, ignore_progress, nullptr, &result));
     return result;
 }
 
@@ -208,7 +208,7 @@ Test(hosted, long_runs_shrink_within_a_small_budget) {
         cr_assert_lt(seed, 500);
         struct shrink_result r = shrink_seed("hosted:R01", seed, 1);
         bool is_long = r.state->has_failure && r.state->length_first >= LONG;
-        if (is_long) cr_expect(r.is_cut_short && strstr(r.text, "used up its budget") != NULL);
+        if (is_long) cr_expect(r.is_cut_short && strstr(r.text, "used up its budget") != nullptr);
         shrink_result_free(&r);
         if (!is_long) continue;
         runs++;
@@ -224,7 +224,7 @@ Test(hosted, a_spent_budget_allows_no_restructuring) {
     static struct scenario_errors errors;
     struct scenario shrunk;
     struct shrink_result r = shrink_seed("hosted:R01", 1, BUDGET);
-    for (uint64_t seed = 2; r.failure == NULL || r.state->length > 30; seed++) {
+    for (uint64_t seed = 2; r.failure == nullptr || r.state->length > 30; seed++) {
         cr_assert_lt(seed, 500);
         shrink_result_free(&r);
         r = shrink_seed("hosted:R01", seed, BUDGET);
@@ -236,8 +236,8 @@ Test(hosted, a_spent_budget_allows_no_restructuring) {
                                        .scenario = &shrunk,
                                        .seed = setup_seed(&shrunk),
                                        .budget = 1};
-    cr_assert(shrink_driver_run(&input, ignore_progress, NULL, &r));
-    cr_expect(r.failure != NULL && r.state->length <= 40);
+    cr_assert(shrink_driver_run(&input, ignore_progress, nullptr, &r));
+    cr_expect(r.failure != nullptr && r.state->length <= 40);
     cr_expect_leq(r.state->replays, REPLAYS_MAX, "%d replays", (int)r.state->replays);
     shrink_result_free(&r);
     scenario_free(&shrunk);

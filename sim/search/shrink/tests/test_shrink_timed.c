@@ -46,7 +46,7 @@ static void begin(const char *text) {
     cr_assert(simulator_new(&simulator, &impl, CHECK_ALL));
     cr_assert(scenario_parse(text, strlen(text), &s, &errors), "%s", errors.items[0].text);
     k.options.voters_min = 3;
-    cr_assert(shrink_begin(&k, &simulator, NULL, &s, NULL, &unlimited));
+    cr_assert(shrink_begin(&k, &simulator, nullptr, &s, nullptr, &unlimited));
 }
 
 static void end(void) {
@@ -87,7 +87,7 @@ Test(shrink_timed, thinning_removes_only_noise) {
         const size_t variant = 3 + 6 * i;
         cr_expect(shrink_timed_reproduce(&k, variant, variant + 1), "variant %zu", variant);
         cr_expect_not_null(scenario_find(&k.scenario, FORM_ISOLATE));
-        without_noise += scenario_find(&k.scenario, FORM_DROP_NEXT) == NULL;
+        without_noise += scenario_find(&k.scenario, FORM_DROP_NEXT) == nullptr;
         end();
     }
     cr_expect_gt(without_noise, 0);

@@ -57,14 +57,14 @@ static bool accept(void *context, const struct trial *trial) {
 }
 
 static void begin(uint32_t workers) {
-    if (simulator.cluster == NULL) cr_assert(simulator_new(&simulator, &node_raft, CHECK_ALL));
-    if (shared == NULL) shared = shared_memory_new(sizeof *shared);
+    if (simulator.cluster == nullptr) cr_assert(simulator_new(&simulator, &node_raft, CHECK_ALL));
+    if (shared == nullptr) shared = shared_memory_new(sizeof *shared);
     memset(shared, 0, sizeof *shared);
     memset(&trials, 0, sizeof trials);
     budget = (struct budget){0};
     trials.simulator = &simulator;
     trials.worker_count = workers;
-    wanted = signature_of(&simulator, &failed, 0, NULL);
+    wanted = signature_of(&simulator, &failed, 0, nullptr);
 }
 
 static size_t search(const char *letters) {
@@ -118,7 +118,7 @@ Test(trial, a_limit_of_the_files_replaces_no_other_failure) {
     begin(0);
     cr_expect_eq(search("LT"), 1);
     begin(0);
-    wanted = signature_of(&simulator, &at_limit, 0, NULL);
+    wanted = signature_of(&simulator, &at_limit, 0, nullptr);
     cr_expect_eq(search("LT"), 0);
 }
 
@@ -138,7 +138,7 @@ static const struct violation *run_long(struct simulator *s, void *data) {
     struct run_result result;
     (void)data;
     profile_draw(&request, 1, &config, &probabilities);
-    choices_random(&choices, 1, &probabilities, NULL);
+    choices_random(&choices, 1, &probabilities, nullptr);
     run_execute(s, &config, &choices, &result);
     return &passed;
 }

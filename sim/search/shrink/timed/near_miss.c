@@ -37,6 +37,6 @@ bool near_miss_correct(struct shrinker *k) {
     enum { REACH_MAX = 32 }; /* So many statements hold the last few terms. */
     const size_t reach = k->failing_statement < REACH_MAX ? k->failing_statement : REACH_MAX;
     const size_t elections = reach * count_voters(k);
-    return shrink_search(k, edit_candidate, NULL, 0, elections) < elections ||
-           shrink_search(k, edit_omission, NULL, 0, reach) < reach;
+    return shrink_search(k, edit_candidate, nullptr, 0, elections) < elections ||
+           shrink_search(k, edit_omission, nullptr, 0, reach) < reach;
 }

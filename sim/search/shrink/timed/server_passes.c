@@ -31,7 +31,7 @@ static void remove_end(struct shrinker *k) {
     for (int round = 0; round < ROUNDS && low + 1 < high;) {
         const bool halves = 2 * step >= high - low;
         const size_t cut = low + (halves ? (high - low) / 2 : step);
-        if (shrink_search(k, edit_end, NULL, cut, cut + 1) == cut)
+        if (shrink_search(k, edit_end, nullptr, cut, cut + 1) == cut)
             high = k->scenario.statement_count - 1;
         else low = cut;
         round += halves;
@@ -159,7 +159,7 @@ static size_t edit_cuts(struct shrinker *k, const void *context, size_t heal) {
 
 static void join_cuts(struct shrinker *k) {
     for (size_t i = 0; i + 1 < k->scenario.statement_count;)
-        i = shrink_search(k, edit_cuts, NULL, i, k->scenario.statement_count - 1);
+        i = shrink_search(k, edit_cuts, nullptr, i, k->scenario.statement_count - 1);
 }
 
 /* ---- times ---- */

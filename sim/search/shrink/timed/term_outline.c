@@ -268,13 +268,13 @@ static bool is_of_lost_election(const struct statement *s, const struct statemen
  * backlog follows the last write before the last election. */
 static void add_burst(struct shrinker *k, struct statement *opening,
                       const struct statement *start) {
-    struct statement *const backlog = opening + OPENING_BACKLOG, *last = NULL, *write = NULL;
+    struct statement *const backlog = opening + OPENING_BACKLOG, *last = nullptr, *write = nullptr;
     struct statement burst[BACKLOG];
     for (struct statement *s = opening + OPENING_LENGTH; s < shrink_copy_end(k); s++) {
         if (s->form == FORM_KV_PUT && s > start) write = s;
         if (s->form == FORM_ELECT || s->form == FORM_TIMEOUT) last = write;
     }
-    if (last == NULL) return;
+    if (last == nullptr) return;
     memcpy(burst, &k->scenario.statements[backlog - k->candidate], sizeof burst);
     for (int i = 0; i < BACKLOG; i++) burst[i].node = last->node;
     memmove(backlog, backlog + BACKLOG, (size_t)(last + 1 - (backlog + BACKLOG)) * sizeof *last);

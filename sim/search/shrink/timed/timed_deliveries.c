@@ -15,16 +15,16 @@ uint64_t timed_deliveries_hash(const struct packet *p) {
 
 /* Of equal packets, only those that are due now can be meant, and the oldest keeps the order of TCP. */
 static void rename_packet(const struct cluster *c, struct statement *s) {
-    const struct packet *found = NULL;
+    const struct packet *found = nullptr;
     for (uint32_t position = 0; position < c->queue.count; position++) {
         const struct event event = queue_at(&c->queue, position);
-        if (found != NULL && event.due_us > c->clock_us + 1) break;
+        if (found != nullptr && event.due_us > c->clock_us + 1) break;
         if (event.key != event_key(EVENT_PACKET, s->node)) continue;
         const struct packet *p = &c->network.packets[event.item];
         if (p->source != s->source || timed_deliveries_hash(p) != s->packet_hash) continue;
-        if (found == NULL || p->order < found->order) found = p;
+        if (found == nullptr || p->order < found->order) found = p;
     }
-    if (found == NULL) return;
+    if (found == nullptr) return;
     const struct packet_name name = {s->source, s->node, s->word, 1};
     const uint32_t nth = packet_nth_after(c, &name, 0, found);
     s->nth = nth == 1 ? 0 : nth;

@@ -150,8 +150,8 @@ static void observe_timed_fault(struct observer *self, const struct cluster *c,
     if (a->type == ACTION_DUPLICATE)
         plan_fault(v, FORM_DUPLICATE_NEXT, a->slot, p->packet, c->clock_us);
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
-        const char *place = f->type == FACT_LOG ? stall_place_in(f->u.text) : NULL;
-        if (place != NULL && v->nodes[f->node].stall != NULL)
+        const char *place = f->type == FACT_LOG ? stall_place_in(f->u.text) : nullptr;
+        if (place != nullptr && v->nodes[f->node].stall != nullptr)
             v->nodes[f->node].stall->value = scenario_add_text(&v->added, place, strlen(place));
     }
 }
@@ -177,7 +177,7 @@ static void state_order(struct conversion *v, node_id id, uint64_t now_us) {
                               .has_option = cluster_pauses_processes(v->simulator->cluster),
                               .time_us = node->ordered_until_us,
                               .line = starts ? node->start_line + 1 : 0});
-    if (node->event != NULL && node->event->clause_us == now_us)
+    if (node->event != nullptr && node->event->clause_us == now_us)
         node->event->form = node->event_form;
 }
 
@@ -351,7 +351,7 @@ void timed_faults_state(struct simulator *simulator, struct cluster_config *conf
     scenario_begin(&v.added);
     simulator->cluster->observer = &v.observer;
     crash_trap_play_unforked(simulator, replay, &v, 0, &crash);
-    simulator->cluster->observer = NULL;
+    simulator->cluster->observer = nullptr;
     if (v.fastest_packet_us < config->heartbeat_us)
         config->latency_us_min = (uint32_t)v.fastest_packet_us;
     if (v.fastest_sync_us < config->heartbeat_us) config->sync_us_min = (uint32_t)v.fastest_sync_us;

@@ -290,7 +290,7 @@ void timed_name_places(struct shrinker *k) {
         }
         const char *place = scenario_text(&k->scenario, k->scenario.statements[i].name);
         const char *open = strstr(place, " ("), *close = strchr(place, ')');
-        if (open == NULL || close == NULL) continue;
+        if (open == nullptr || close == nullptr) continue;
         char shorter[STALL_PLACE_SIZE];
         struct text t = text_begin(shorter, sizeof shorter);
         text_add(&t, "%.*s%s", (int)(open - place), place, close + 1);

@@ -104,5 +104,5 @@ void timed_use_roles(struct shrinker *k) {
         scenario_add_name(&k->scenario, &(struct statement){FORM_LET, .name = name});
         if (!shrink_grow(k)) return;
     }
-    shrink_search(k, edit_roles, NULL, 0, SEEDS);
+    shrink_search(k, edit_roles, nullptr, 0, SEEDS);
 }

@@ -125,7 +125,7 @@ bool timed_scenario_convert(struct simulator *simulator, const struct cluster_co
     timed_faults_state(simulator, &fastest, recording);
     const uint64_t end_us = select_statements(recording);
     add_timed_head(recording, &fastest);
-    if (scenario_find(recording, FORM_LIVENESS) == NULL)
+    if (scenario_find(recording, FORM_LIVENESS) == nullptr)
         add_recovery(recording, simulator->cluster->impl, config, end_us);
     else
         scenario_insert(recording, recording->statement_count - 1,
@@ -137,8 +137,8 @@ bool timed_scenario_convert(struct simulator *simulator, const struct cluster_co
 
 static bool draws_nothing(const struct scenario *s) {
     const struct statement *cluster = scenario_find(s, FORM_CLUSTER);
-    return shrink_is_timed(s) && cluster != NULL && cluster->size == cluster->size_max &&
-           scenario_find(s, FORM_FAULTS) == NULL && scenario_find(s, FORM_FAULTS_SWARM) == NULL;
+    return shrink_is_timed(s) && cluster != nullptr && cluster->size == cluster->size_max &&
+           scenario_find(s, FORM_FAULTS) == nullptr && scenario_find(s, FORM_FAULTS_SWARM) == nullptr;
 }
 
 /* The passes need fixed times and nodes, and a last action that lets time pass. */
@@ -155,13 +155,13 @@ static bool is_converted(const struct scenario *s) {
         has_ended = line->form == FORM_RUN || line->form == FORM_LIVENESS;
         if (line->clause != CLAUSE_AT && !has_ended && !shrink_is_frame(line)) return false;
     }
-    return has_ended && scenario_find(s, FORM_SEED) != NULL;
+    return has_ended && scenario_find(s, FORM_SEED) != nullptr;
 }
 
 static bool copy(const struct scenario *s, const char *node, struct scenario *out) {
     static struct scenario_errors errors;
     char *text = scenario_to_text(s);
-    const bool is_copied = text != NULL && scenario_parse(text, strlen(text), out, &errors);
+    const bool is_copied = text != nullptr && scenario_parse(text, strlen(text), out, &errors);
     free(text);
     if (!is_copied) return false;
     scenario_remove(out, FORM_KEPT);

@@ -52,7 +52,7 @@ Test(again, names_what_affects_the_result) {
         "--check-determinism --hang-after 7s");
     c.named = 0;
     c.enabled = CHECK_ALL & ~check_bit(CHECK_PROGRESS) & ~check_bit(CHECK_MONOTONIC);
-    cr_expect(strstr(command(&c, "x", 42), "--check all,-monotonic,-progress --set") != NULL);
+    cr_expect(strstr(command(&c, "x", 42), "--check all,-monotonic,-progress --set") != nullptr);
 }
 
 /* ---- limits ---- */
@@ -71,7 +71,7 @@ Test(again, is_cut_where_it_does_not_fit) {
     for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++)
         c.overrides[c.override_count++] =
             (struct campaign_override){&config_fields[i], config_fields[i].max};
-    cr_expect(strstr(command(&c, name, 42), name) != NULL);
+    cr_expect(strstr(command(&c, name, 42), name) != nullptr);
     for (uint32_t i = 0; i < CHECK_COUNT; i += 2) c.enabled &= ~check_bit(i);
     for (size_t size = 1; size < 12000; size += 97) {
         static char out[12000];

@@ -69,7 +69,7 @@ Test(hosted_acknowledged, a_later_read_must_see_the_command_once_it_is_committed
     EXPECT("");
     struct action read = {.type = ACTION_READ, .node = 1, .u.request.command = command_of(1, 1)};
     cr_assert(perform_with(read, OPS(SERVE)));
-    cr_assert(strstr(outcome(), "linearizable-reads/stale-read") != NULL, "%s", outcome());
+    cr_assert(strstr(outcome(), "linearizable-reads/stale-read") != nullptr, "%s", outcome());
 }
 
 Test(hosted_acknowledged, a_command_that_was_acknowledged_at_its_commit_is_not_void) {

@@ -95,7 +95,7 @@ Test(state_machine_safety, leader_conflicts_with_the_chain) {
     replicates(w, node_bit(3), 2, 2);
     shows_commit(w, 3, 2);
     EXPECT_FINDING("state-machine-safety/commit-wrong-entry@by-leader");
-    cr_expect(strstr(verdict_text(&world), "n3 treats index 1 as committed") != NULL, "%s",
+    cr_expect(strstr(verdict_text(&world), "n3 treats index 1 as committed") != nullptr, "%s",
               verdict_text(&world));
 }
 

@@ -13,7 +13,7 @@ static void begin_unknown(uint32_t nodes) {
 }
 
 static bool says(const char *text) {
-    return strstr(checks_violation(scripted_checks())->text, text) != NULL;
+    return strstr(checks_violation(scripted_checks())->text, text) != nullptr;
 }
 
 Test(inferred, a_follower_may_apply_before_its_leader) {

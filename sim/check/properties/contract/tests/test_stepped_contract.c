@@ -144,7 +144,7 @@ static const char *verdict_of(const struct row *row, uint64_t value) {
     }
     cr_assert_eq(w->ignored, 0, "%s: %s", row->id, verdict_text(w));
     const struct violation *v = checks_violation(w->checks);
-    return v != NULL ? message_table[v->message].id : "legal";
+    return v != nullptr ? message_table[v->message].id : "legal";
 }
 
 Test(stepped_contract, only_the_wrong_value_of_each_field_is_a_breach) {

@@ -89,7 +89,7 @@ static void duplicate_is_counted(void) {
     complete(2);
     mark('w');
     struct action duplicate = {.type = ACTION_DUPLICATE, .source = 2, .node = 1, .nth = 1};
-    cr_assert(perform_with(duplicate, NULL) && deliver(2, 1));
+    cr_assert(perform_with(duplicate, nullptr) && deliver(2, 1));
     win();
 }
 

@@ -291,6 +291,6 @@ Test(goal, late_target_has_a_variant) {
     checks_stalled(world.checks, world.cluster,
                    &(struct stall_report){.lagging = 2, .middle_step = UINT64_MAX});
     const struct violation *violation = checks_violation(world.checks);
-    cr_assert(violation != NULL && violation->message == MESSAGE_MATCH_UNKNOWN);
+    cr_assert(violation != nullptr && violation->message == MESSAGE_MATCH_UNKNOWN);
     cr_expect_eq(violation->variant, VARIANT_STALL_NO_PACKETS, "%d", violation->variant);
 }

@@ -90,7 +90,7 @@ Test(log, a_committed_entry_is_synced_on_a_quorum) {
     append(2, 0);
     EVENT(2, SAVE);
     commit(5);
-    cr_assert(strstr(outcome(), "commit-quorum/") != NULL);
+    cr_assert(strstr(outcome(), "commit-quorum/") != nullptr);
 }
 
 /* n1 wins by the durable votes of n2 and n3, while its own is still being written. */
@@ -124,10 +124,10 @@ Test(log, the_crash_that_has_taken_a_leaders_term_is_cited) {
     append(2, 1);
     store(2);
     const struct violation *v = checks_violation(scripted_checks());
-    cr_assert(v != NULL && v->message == MESSAGE_LEADER_TERM_NOT_DURABLE, "%s", outcome());
+    cr_assert(v != nullptr && v->message == MESSAGE_LEADER_TERM_NOT_DURABLE, "%s", outcome());
     uint32_t crashes = 0;
     for (uint32_t i = 0; i < v->evidence_count; i++)
-        crashes += strstr(v->evidence[i].text, "n1 crashed") != NULL;
+        crashes += strstr(v->evidence[i].text, "n1 crashed") != nullptr;
     cr_assert_eq(crashes, 1);
 }
 
@@ -138,7 +138,7 @@ Test(log, a_committed_entry_is_written) {
     append(2, 1);
     EVENT(2, NOTHING);
     commit(1);
-    cr_assert(strstr(outcome(), "commit-quorum/") != NULL);
+    cr_assert(strstr(outcome(), "commit-quorum/") != nullptr);
 }
 
 Test(log, two_of_four_commit_whether_or_not_the_node_declares_it) {
@@ -248,7 +248,7 @@ Test(log, a_read_may_be_confirmed_by_the_quorum_with_which_it_began) {
             EVENT(1, NOTHING);
             if (is_answered) deliver(2, 1);
             EVENT(1, SERVE);
-            cr_assert_eq(strstr(outcome(), "read-quorum/") == NULL, is_answered, "%s", outcome());
+            cr_assert_eq(strstr(outcome(), "read-quorum/") == nullptr, is_answered, "%s", outcome());
         }
 }
 
@@ -300,7 +300,7 @@ Test(log, a_follower_has_no_snapshot_of_uncommitted_entries) {
     elect(2);
     node(2)->status.base = node(2)->status.last = node(2)->status.base_term = 1;
     EVENT(2, NOTHING);
-    cr_assert(strstr(outcome(), "state-machine-safety/") != NULL, "%s", outcome());
+    cr_assert(strstr(outcome(), "state-machine-safety/") != nullptr, "%s", outcome());
 }
 
 Test(log, an_only_voter_may_append_commit_and_compact_in_one_event) {
@@ -422,7 +422,7 @@ Test(replication, an_acknowledgement_follows_the_sync) {
     replicate(1, 2);
     append(2, 2);
     EVENT(2, SAVE, ACK(1, 2, 1), SYNC);
-    cr_assert(strstr(outcome(), "promise-durable/") != NULL);
+    cr_assert(strstr(outcome(), "promise-durable/") != nullptr);
 }
 
 Test(replication, a_vote_that_was_never_cast_is_granted_to_no_stale_log) {
@@ -442,5 +442,5 @@ Test(replication, a_match_index_is_durable_on_the_peer) {
     EXPECT("");
     node(1)->status.match[3] = 1;
     EVENT(1, NOTHING);
-    cr_assert(strstr(outcome(), "match-truth/") != NULL);
+    cr_assert(strstr(outcome(), "match-truth/") != nullptr);
 }

@@ -202,7 +202,7 @@ static void serves_a_stale_read(void) {
     mark('b');
     struct action read = {.type = ACTION_READ, .node = 3};
     read.u.request.command = command_of(1, 7);
-    perform_with(read, NULL);
+    perform_with(read, nullptr);
     mark('r');
     EVENT(3, SERVE);
 }
@@ -228,7 +228,7 @@ static void follower_ignores_the_previous_term(void) {
     mark('f');
     vote(1, 2, 0);
     node(1)->log[2] = node(2)->log[2];
-    deliver_with(2, 1, NULL);
+    deliver_with(2, 1, nullptr);
 }
 
 static void follower_overwrites_without_truncating(void) {
@@ -250,7 +250,7 @@ static void follower_keeps_a_conflicting_suffix(void) {
 static void follower_deletes_a_committed_entry(void) {
     begin_committed(2);
     node(2)->status.last = 0;
-    deliver_with(1, 2, NULL);
+    deliver_with(1, 2, nullptr);
 }
 
 /* ---- commits ---- */
@@ -258,7 +258,7 @@ static void follower_deletes_a_committed_entry(void) {
 static void follower_commits_its_own_entry(void) {
     begin_overruled();
     node(1)->status.commit = 1;
-    deliver_with(2, 1, NULL);
+    deliver_with(2, 1, nullptr);
 }
 
 /* n2 is correct: both entries are of term 1, so no message reveals the conflict to it. */
@@ -324,7 +324,7 @@ static void follower_replies_before_its_sync(void) {
     EVENT(2, SAVE);
     mark('b');
     node(1)->status.commit = 1;
-    deliver_with(2, 1, NULL);
+    deliver_with(2, 1, nullptr);
 }
 
 static void leader_counts_an_old_reply(void) {
@@ -389,7 +389,7 @@ static void match_exceeds_the_acknowledgement(void) {
     store(1);
     mark('f');
     node(1)->status.match[2] = 2;
-    deliver_with(2, 1, NULL);
+    deliver_with(2, 1, nullptr);
 }
 
 static void match_falls(void) {
@@ -398,7 +398,7 @@ static void match_falls(void) {
     EVENT(1, NOTHING);
     mark('m');
     node(1)->status.match[2] = 0;
-    deliver_with(2, 1, NULL);
+    deliver_with(2, 1, nullptr);
 }
 
 static const struct evidence_case cases[] = {

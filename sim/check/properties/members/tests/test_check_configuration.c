@@ -193,7 +193,7 @@ static bool quorums_meet(struct node_members a, struct node_members b) {
 static bool is_found_to_meet(struct node_members next) {
     world_reset(&world, 3, check_bit(CHECK_CONFIGURATION));
     reconfigures(&world, 1, 1, 1, next);
-    return checks_violation(world.checks) == NULL;
+    return checks_violation(world.checks) == nullptr;
 }
 
 /* Goal: the arithmetic is right. Method: from the first configuration to every set of voters,

@@ -112,7 +112,7 @@ Test(read, round_trips_need_a_quorum) {
     PASSES(5, run_five_voters, TWO_PEERS_REPLY);
     FAILS(5, run_five_voters, ONE_PEER_REPLIES_TWICE,
           "read-quorum/leader-not-confirmed@replies-missing");
-    cr_assert(strstr(verdict_text(&world), "only 2 of 5 voters") != NULL, "%s",
+    cr_assert(strstr(verdict_text(&world), "only 2 of 5 voters") != nullptr, "%s",
               verdict_text(&world));
 }
 
