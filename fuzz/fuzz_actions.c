@@ -37,7 +37,7 @@ static void keep_to_share(bool has_new_feature) {
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    enum { RESET_STEPS = 100 }; /* A start whose runs end at once must not get most of them. */
+    constexpr int RESET_STEPS = 100; /* A start whose runs end at once must not get most of them. */
     static struct near_edits edits;
     static struct near_result result;
     static struct ignored ignored;

@@ -31,7 +31,7 @@ int LLVMFuzzerInitialize(int *argc, char ***argv) {
 /* Leaves a line out, repeats one elsewhere, or inserts an example of the grammar: most changes of
  * single bytes only lead to errors. */
 size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t size_max, unsigned seed) {
-    enum { LINE_MAX_SIZE = 200 };
+    constexpr int LINE_MAX_SIZE = 200;
     char line[LINE_MAX_SIZE];
     uint64_t random = seed;
     size_t at = line_find(data, size, random_next(&random));
@@ -90,7 +90,7 @@ static void check_format(const struct scenario *s) {
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    enum { EVENTS_MAX = 3000 };
+    constexpr int EVENTS_MAX = 3000;
     static struct scenario_errors errors;
     static struct play_result result;
     struct scenario s;

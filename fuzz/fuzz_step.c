@@ -12,7 +12,7 @@
 #include "raft/tests/hammer.h"
 #include "raft/tests/random_events.h"
 
-enum { EVENT_SIZE = 4 };
+constexpr int EVENT_SIZE = 4;
 
 int LLVMFuzzerInitialize(int *argc, char ***argv) {
     (void)argc;

@@ -12,7 +12,7 @@
 
 #include "fuzz.h"
 
-enum { MARKS_SIZE = 2 * RAFT_SECTOR };
+constexpr int MARKS_SIZE = 2 * RAFT_SECTOR;
 
 int LLVMFuzzerInitialize(int *argc, char ***argv) {
     (void)argc;

@@ -16,7 +16,7 @@ size_t line_length(const uint8_t *data, size_t size, size_t at) {
 
 size_t line_insert(uint8_t *data, size_t size, size_t size_max, size_t at, const void *text,
                    size_t length) {
-    enum { TEXT_MAX = 1000 };
+    constexpr int TEXT_MAX = 1000;
     char copy[TEXT_MAX];
     if (length > sizeof copy || size + length > size_max) return size;
     memcpy(copy, text, length);

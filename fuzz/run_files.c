@@ -7,8 +7,10 @@
 
 #include "fuzz.h"
 
-enum { INPUT_MAX = 1 << 20 };
-enum { EXIT_USAGE = 2, EXIT_IO = 5 }; /* The exit codes of raftsim for such errors. */
+constexpr int INPUT_MAX = 1 << 20;
+/* The exit codes of raftsim for such errors. */
+constexpr int EXIT_USAGE = 2;
+constexpr int EXIT_IO = 5;
 
 /* Without libFuzzer nothing is mutated, but the mutator of the target refers to this function. */
 size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t size_max) {

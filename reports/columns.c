@@ -54,7 +54,9 @@ void column_add_bytes(struct columns *c, unsigned column, const void *bytes, siz
 
 /* ---- texts ---- */
 
-enum { PHRASE_SIZE = 2048, DIGITS_MAX = 15 }; /* A browser keeps 15 digits exactly. */
+/* A browser keeps 15 digits exactly. */
+constexpr int PHRASE_SIZE = 2048;
+constexpr int DIGITS_MAX = 15;
 
 struct phrase {
     char text[PHRASE_SIZE];

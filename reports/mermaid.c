@@ -16,7 +16,7 @@ static void add_escaped(struct text *t, const char *words) {
     }
 }
 
-enum { NOTE_MAX = 8192 };
+constexpr int NOTE_MAX = 8192;
 
 /* A note that is built line by line. */
 struct note {

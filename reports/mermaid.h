@@ -18,7 +18,8 @@
 #include "event.h"
 
 /* A picture with more messages is too high to be read, and GitHub refuses long texts. */
-enum { MERMAID_MESSAGES_MAX = 60, MERMAID_NOTES_MAX = 150 };
+constexpr int MERMAID_MESSAGES_MAX = 60;
+constexpr int MERMAID_NOTES_MAX = 150;
 
 struct mermaid {
     FILE *out;

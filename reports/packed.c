@@ -25,7 +25,9 @@ static void drain(struct packed *p, int flush) {
 
 bool packed_begin(struct packed *p, FILE *out) {
     /* Level 8 takes twice as long as level 7, and saves less than one percent. */
-    enum { LEVEL = 7, GZIP = 16, MEMORY_DEFAULT = 8 };
+    constexpr int LEVEL = 7;
+    constexpr int GZIP = 16;
+    constexpr int MEMORY_DEFAULT = 8;
     *p = (struct packed){.out = out};
     /* Columns of small numbers gain more from Huffman codes than from short matches. */
     return deflateInit2(&p->stream, LEVEL, Z_DEFLATED, MAX_WBITS + GZIP, MEMORY_DEFAULT,

@@ -37,7 +37,9 @@ enum {
     ANNOTATION_NAME = 10
 };
 enum event_type_value { SLICE_BEGIN = 1, SLICE_END = 2, INSTANT = 3 };
-enum { STATE_CLEARED = 1, NEEDS_STATE = 2 }; /* Flags of a sequence: its interned names. */
+/* Flags of a sequence: its interned names. */
+constexpr int STATE_CLEARED = 1;
+constexpr int NEEDS_STATE = 2;
 
 /* A message that is being written. */
 struct message {
@@ -102,7 +104,7 @@ static uint64_t track_uuid(node_id id, int track) {
     return (uint64_t)id * (TRACK_COUNT + 1) + (uint64_t)track + 2;
 }
 
-enum { TRACK_NODE = -1 };
+constexpr int TRACK_NODE = -1;
 
 static void write_track(struct perfetto *p, node_id id, int track, const char *name) {
     struct message descriptor = {0}, packet = {0}, process = {0};
@@ -244,7 +246,7 @@ static void write_tracks(struct perfetto *p, const struct cluster *c) {
     }
 }
 
-enum { STEP_US = 1000 }; /* The time that a step of mode manual seems to take. */
+constexpr int STEP_US = 1000; /* The time that a step of mode manual seems to take. */
 
 void perfetto_write_event(void *context, const struct cluster *c, const struct report_event *e) {
     struct perfetto *p = context;

@@ -17,7 +17,8 @@
 
 enum perfetto_track { TRACK_ROLE, TRACK_TERM, TRACK_DISK, TRACK_MESSAGES, TRACK_COUNT };
 
-enum { PERFETTO_NAMES_MAX = 256, PERFETTO_NAME_SIZE = 48 };
+constexpr int PERFETTO_NAMES_MAX = 256;
+constexpr int PERFETTO_NAME_SIZE = 48;
 
 struct perfetto {
     FILE *out;

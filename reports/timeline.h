@@ -97,7 +97,7 @@ enum timeline_column { TIMELINE_COLUMNS(TIMELINE_ENUM) TIMELINE_COLUMN_COUNT };
 #define TIMELINE_FIELD_ENUM(name) TIMELINE_FIELD_##name,
 enum timeline_field { TIMELINE_FIELDS(TIMELINE_FIELD_ENUM) TIMELINE_FIELD_COUNT };
 
-enum { TIMELINE_LINES_MAX = 30 };
+constexpr int TIMELINE_LINES_MAX = 30;
 
 struct timeline {
     struct event_source source; /* First: the observer is the timeline. */

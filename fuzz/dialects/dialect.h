@@ -96,7 +96,7 @@ struct dialect {
     const struct hooks *hooks; /* nullptr: it differs only in its declarations. */
 };
 
-enum { DIALECTS_MAX = 96 };
+constexpr int DIALECTS_MAX = 96;
 extern const struct dialect dialect_table[];
 extern const size_t dialect_count;
 

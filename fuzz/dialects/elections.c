@@ -173,7 +173,7 @@ const struct hooks early_sole_leader = {.take = hold_until_vote_is_durable, .aft
 
 /* ---- other quorums ---- */
 
-enum { FLEXIBLE_VOTERS_MIN = 4 };
+constexpr int FLEXIBLE_VOTERS_MIN = 4;
 
 static void declare_halves(struct host_impl *impl) {
     for (uint32_t voters = FLEXIBLE_VOTERS_MIN; voters <= HOST_NODE_MAX; voters += 2)

@@ -203,7 +203,8 @@ void layer_free(struct layer *l) {
 bool layer_one_in(struct layer *l, uint32_t n) { return raftsim_random(&l->wrapper->sim) % n == 0; }
 
 uint64_t layer_short_us(const struct layer *l) {
-    enum { SHORT_MAX_US = 1000, PER_HEARTBEAT = 32 };
+    constexpr int SHORT_MAX_US = 1000;
+    constexpr int PER_HEARTBEAT = 32;
     uint64_t delay_us = config_of(l)->heartbeat_us / PER_HEARTBEAT;
     return delay_us < SHORT_MAX_US ? delay_us : SHORT_MAX_US;
 }

@@ -1,7 +1,7 @@
 /* network.c - dialects that send other packets than the core. */
 #include "hooks.h"
 
-enum { HEADER_SIZE = offsetof(struct raft_message, entries) };
+constexpr int HEADER_SIZE = offsetof(struct raft_message, entries);
 
 /* ---- forwarding ---- */
 

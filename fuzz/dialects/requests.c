@@ -21,7 +21,7 @@ static void forget(struct layer *l, uint64_t id) {
 
 /* The timeout is longer than the time that a read gets while the leader stays, so it hides no lost read. */
 static bool note_request(struct layer *l, struct item *item) {
-    enum { TIMEOUT_ELECTIONS = 8 };
+    constexpr int TIMEOUT_ELECTIONS = 8;
     if (item->type == CALL_REPLY) forget(l, item->id);
     if (!is_request(item) || item->type == EVENT_SESSION) return false;
     uint64_t due_us = host_of(l)->now_us + TIMEOUT_ELECTIONS * config_of(l)->election_max_us;

@@ -35,7 +35,7 @@ static void load_commit(struct layer *l) {
 /* Any note that was ever written is true, and a torn one is ignored, so it is overwritten in place. The
  * occasional sync bounds the unsynced writes. */
 static void keep_commit(struct layer *l, const struct item *event) {
-    enum { WRITES_PER_SYNC = 8 };
+    constexpr int WRITES_PER_SYNC = 8;
     const struct raft *r = raft_of(l);
     if (event->type == EVENT_START) load_commit(l);
     if (event->type != EVENT_START && r->commit > l->index) {
@@ -125,7 +125,7 @@ struct office_note {
 /* A reply to an earlier incarnation must not answer a round of this one, and that incarnation may have
  * begun a transfer, which ends the leases of the term. */
 static void resume(struct layer *l) {
-    enum { ROUND_BITS = 32 };
+    constexpr int ROUND_BITS = 32;
     struct raft *r = raft_of(l);
     struct office_note note;
     if (!layer_load_note(l, "office", &note, sizeof note) || config_of(l)->is_probe) return;

@@ -7,7 +7,8 @@
 
 #include "hooks.h"
 
-enum { FILE_FAULTS = HOST_FILE_ERRORS | HOST_FILE_CORRUPTION | HOST_RECOVERY | HOST_HUNG_DISKS };
+constexpr int FILE_FAULTS =
+    HOST_FILE_ERRORS | HOST_FILE_CORRUPTION | HOST_RECOVERY | HOST_HUNG_DISKS;
 
 const struct dialect dialect_table[] = {
     {"flexible-quorums",

@@ -35,7 +35,7 @@ const struct hooks tasks_with_timer_resets = {.take = stall_timer_task,
 /* A task that is in the middle of a change sleeps until the alarm, and `flag` is set meanwhile. That
  * does not happen under the schedule 0, which is free of disturbances. */
 static void begin_change(struct layer *l, const struct item *event) {
-    enum { LENGTH_MAX = 8 };
+    constexpr int LENGTH_MAX = 8;
     if (l->flag || event->type == EVENT_START) return;
     if (event->type == EVENT_ALARM && event->id == l->position) return;
     if (host_of(l)->schedule.seed == 0 || !layer_one_in(l, 4)) return;
@@ -80,7 +80,8 @@ const struct hooks late_packets = {.take = delay_packet};
 /* The first packet starts the timer, and those that follow are due with it. */
 static bool collect_packet(struct layer *l, struct item *item) {
     if (item->type != EVENT_PACKET) return false;
-    return l->first != nullptr ? layer_hold(l, item, 0) : layer_delay(l, item, 2 * layer_short_us(l));
+    return l->first != nullptr ? layer_hold(l, item, 0)
+                               : layer_delay(l, item, 2 * layer_short_us(l));
 }
 
 static void release_all(struct layer *l) { layer_release(l, UINT64_MAX); }
@@ -111,7 +112,7 @@ static bool note_deadline(struct layer *l, struct item *item) {
 
 /* Rounding up lets a whole number of ticks reach a heartbeat interval. */
 static uint64_t poll_us(const struct layer *l) {
-    enum { TICKS_PER_HEARTBEAT = 3 };
+    constexpr int TICKS_PER_HEARTBEAT = 3;
     return (config_of(l)->heartbeat_us + TICKS_PER_HEARTBEAT - 1) / TICKS_PER_HEARTBEAT;
 }
 

@@ -29,7 +29,7 @@ static void add_section(struct packed *out, const char *name, const char *bytes,
 
 /* The module of the mutant becomes a section of the engine, where engine.js finds it. */
 static bool add_mutant(struct packed *out, const struct mutant *mutant) {
-    enum { MODULE_SIZE_MAX = 1 << 24 };
+    constexpr int MODULE_SIZE_MAX = 1 << 24;
     char name[NAME_MAX], path[PATH_MAX], cause[200];
     struct text problem = text_begin(cause, sizeof cause);
     size_t size;

@@ -9,7 +9,7 @@
 #include "run/plan/profile.h"
 #include "run/seed/run.h"
 
-enum { MESSAGES_MAX = 200000 };
+constexpr int MESSAGES_MAX = 200000;
 
 /* The facts about each message so far. */
 static struct {

@@ -26,7 +26,8 @@ static const char example[] = "title \"A scenario\"\n"
                               "propose n1 \"x=1\"\n"
                               "settle\n"
                               "expect acknowledged \"x=1\"\n";
-enum { SCENARIO_HEAD = 3, SCENARIO_LENGTH = 9 };
+constexpr int SCENARIO_HEAD = 3;
+constexpr int SCENARIO_LENGTH = 9;
 
 static void open_text(const char *text) {
     cr_assert(play_open(&play, text, strlen(text)), "%s", play.answer);

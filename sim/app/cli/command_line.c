@@ -39,7 +39,7 @@ __attribute__((format(printf, 1, 2))) static bool fail(const char *format, ...) 
     return false;
 }
 
-enum { SEEDS_DEFAULT = 1000 };
+constexpr int SEEDS_DEFAULT = 1000;
 
 /* These are the defaults of custom options; the other rows hold their own. Every command gets the
  * defaults of `run`, because several of them run campaigns or save files. */
@@ -95,7 +95,8 @@ static bool fit_sizes(struct common_options *o) {
 static bool check_profile(const struct campaign *c) {
     const struct profile_request request = campaign_request(c);
     const char *need = profile_unmet_need(&request, request.profile).text;
-    return need == nullptr || fail("--profile %s needs %s", profile_table[request.profile].name, need);
+    return need == nullptr ||
+           fail("--profile %s needs %s", profile_table[request.profile].name, need);
 }
 
 /* The argument is NAME=VALUE, with a name that option_table.c has found valid. */
@@ -137,7 +138,8 @@ static void note_project(const struct options *o) {
     bool is_campaign = strcmp(o->command->name, "run") == 0;
     if (o->common.has_node) project_note_print(o->common.campaign.impl->name);
     else if (strcmp(o->command->name, "check-node") == 0) project_note_print(o->file);
-    else if (o->base != nullptr && node_name_parse(o->base->name, &base) && shared_is_meant(base.node))
+    else if (o->base != nullptr && node_name_parse(o->base->name, &base) &&
+             shared_is_meant(base.node))
         warning_print("options",
                       "this compares the built-in Raft with %s; for your new build, add --node",
                       base.node);
@@ -208,7 +210,7 @@ static bool complete(struct options *o) {
                 c->shard, c->shards, c->first, c->last);
 }
 
-enum { KEY_FIRST = 256 };
+constexpr int KEY_FIRST = 256;
 
 /* The number that getopt_long returns for a row: its letter, or a number above all letters. */
 static int option_key(size_t row) {

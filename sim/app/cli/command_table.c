@@ -5,7 +5,7 @@
 
 #include "app/cli/commands/commands.h"
 
-enum { FILES_MAX = 1 << 20 };
+constexpr int FILES_MAX = 1 << 20;
 
 /* The string literals follow the lines of the help. */
 /* clang-format off */

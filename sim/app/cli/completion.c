@@ -61,7 +61,7 @@ static const struct argument_row {
     {"explain", "explain", {VALUE_NAMES, "list signatures"}},
     {"completions", "completions", {VALUE_WORDS, "bash zsh fish"}},
 };
-enum { ARGUMENT_COUNT = sizeof arguments / sizeof arguments[0] };
+constexpr int ARGUMENT_COUNT = sizeof arguments / sizeof arguments[0];
 
 /* Prints something for each such argument of the command. Returns true if it takes files instead. */
 static bool print_arguments(FILE *out, const struct command_row *c,

@@ -28,7 +28,7 @@ static void print_help_row(FILE *out, int name_width, const char *name, const ch
 
 /* The table's paragraphs are broken for 100 columns, so a narrower terminal gets them filled again. */
 static void print_usage(FILE *out, const struct command_row *command) {
-    enum { TABLE_WIDTH = 100 };
+    constexpr int TABLE_WIDTH = 100;
     const size_t width = line_wrap_width(out);
     char about[OUTPUT_COMMAND_MAX];
     snprintf(about, sizeof about, "%s", command->about);

@@ -14,7 +14,7 @@
 #include "search/bench/detect.h"
 #include "search/campaign/shard.h"
 
-enum { NAME_SIZE = 64 };
+constexpr int NAME_SIZE = 64;
 
 /* Copies the text up to the first of the `ends`. Returns false if that part is too long. */
 static bool copy_name(const char *text, const char *ends, char name[NAME_SIZE]) {

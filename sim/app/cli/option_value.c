@@ -26,7 +26,7 @@ const struct option_row *option_named(const char *command, const char *name) {
 
 void option_list(FILE *out, const char *command, void (*print_heading)(FILE *, const char *),
                  void (*print_row)(FILE *, const struct option_row *)) {
-    enum { UNGROUPED_MAX = 12 };
+    constexpr int UNGROUPED_MAX = 12;
     static const char *const headings[GROUP_COUNT] = {[GROUP_RUNNING] = "Execution",
                                                       [GROUP_CLUSTER] = "Cluster",
                                                       [GROUP_BOUNDS] =

@@ -6,7 +6,7 @@
 #include "search/explore/explore.h"
 #include "search/triage/common_options.h"
 
-enum { OPTIONS_GIVEN_MAX = 100 };
+constexpr int OPTIONS_GIVEN_MAX = 100;
 
 struct command_row;
 struct option_row;
@@ -30,16 +30,17 @@ struct options {
     uint32_t trials;        /* detect */
     bool has_client;        /* detect */
     uint32_t shrunk_trials; /* detect: so many runs of each row are shrunk. */
-    const char *checkout;   /* adapters, line-coverage: --path; nullptr: a release of the library. */
-    const char *library;    /* line-coverage: --library, or nullptr. */
-    bool is_for_fuzzer;     /* adapters: --fuzz */
-    const char *progress;   /* run, explore: the file of --continue; nullptr: none. */
-    const char *file;       /* The first argument that is not an option, or nullptr. */
-    char **files;           /* All such arguments; borrowed from the command line. */
+    const char *checkout; /* adapters, line-coverage: --path; nullptr: a release of the library. */
+    const char *library;  /* line-coverage: --library, or nullptr. */
+    bool is_for_fuzzer;   /* adapters: --fuzz */
+    const char *progress; /* run, explore: the file of --continue; nullptr: none. */
+    const char *file;     /* The first argument that is not an option, or nullptr. */
+    char **files;         /* All such arguments; borrowed from the command line. */
     size_t file_count;
     struct node_problem node_problem; /* Why --node cannot be had; or empty. */
     char problem[512];                /* Why the value of another option is wrong; or empty. */
-    const char *malformed_option; /* NAME=VALUE of --set, for no setting and no number; or nullptr. */
+    const char
+        *malformed_option; /* NAME=VALUE of --set, for no setting and no number; or nullptr. */
     const struct node_impl *upgrade; /* --upgrade; nullptr: nodes have one build. */
     const char *base_name;           /* run: --base; nullptr: none. */
     const struct node_impl *base;    /* That node, with the state machine of the campaign. */

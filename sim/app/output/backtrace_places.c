@@ -38,7 +38,8 @@ static int match_library(struct dl_phdr_info *info, size_t size, void *context) 
 
 /* Splits "LIBRARY(SYMBOL+0xOFFSET)" in place. The symbol may be empty. */
 static bool read_frame(char *line, struct frame *out) {
-    char *symbol = strrchr(line, '('), *plus = symbol != nullptr ? strstr(symbol, "+0x") : nullptr, *end;
+    char *symbol = strrchr(line, '('), *plus = symbol != nullptr ? strstr(symbol, "+0x") : nullptr,
+         *end;
     if (plus == nullptr) return false;
     *symbol++ = *plus = 0;
     *out = (struct frame){.name = line, .offset = strtoull(plus + 1, &end, 16)};
@@ -61,12 +62,14 @@ static char *look_up(const char *path, unsigned long long offset) {
     pid_t child;
     if (pipe2(ends, O_CLOEXEC) != 0) return nullptr;
     snprintf(address, sizeof address, "%#llx", offset);
-    char *file = exit_if_null(strdup(path)), *arguments[] = {program, options, file, address, nullptr};
+    char *file = exit_if_null(strdup(path)),
+         *arguments[] = {program, options, file, address, nullptr};
     posix_spawn_file_actions_t actions;
     posix_spawn_file_actions_init(&actions);
     posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO);
     posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
-    const bool has_started = posix_spawnp(&child, program, &actions, nullptr, arguments, environ) == 0;
+    const bool has_started =
+        posix_spawnp(&child, program, &actions, nullptr, arguments, environ) == 0;
     posix_spawn_file_actions_destroy(&actions);
     free(file);
     close(ends[1]);
@@ -80,7 +83,7 @@ static char *look_up(const char *path, unsigned long long offset) {
 
 /* Returns false if no line is known. The name of a template must not displace its line. */
 static bool print_lines(FILE *out, const char *path, unsigned long long offset) {
-    enum { NAME_SIZE = 120 };
+    constexpr int NAME_SIZE = 120;
     char *text = look_up(path, offset), *rest = text, name[NAME_SIZE];
     bool has_line = false;
     for (char *function, *place;

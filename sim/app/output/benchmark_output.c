@@ -6,7 +6,8 @@
 
 #include "base/os/terminal/output.h"
 
-enum { NAME_WIDTH = 32, FIGURE_WIDTH = 10 };
+constexpr int NAME_WIDTH = 32;
+constexpr int FIGURE_WIDTH = 10;
 
 /* ---- tables ---- */
 
@@ -68,7 +69,8 @@ static void print_largest_ratio(FILE *out, const struct benchmark_pairs *pairs) 
     const char *benchmark = nullptr, *figure = nullptr;
     for (size_t i = 0; i < pairs->count; i++) {
         const struct benchmark_pair *p = &pairs->items[i];
-        for (enum figure f = 0; f < FIGURE_ELECTIONS && p->needs == nullptr && p->crash == nullptr; f++) {
+        for (enum figure f = 0; f < FIGURE_ELECTIONS && p->needs == nullptr && p->crash == nullptr;
+             f++) {
             const double ratio =
                 p->base.means[f] > 0 ? (double)p->node.means[f] / (double)p->base.means[f] : 0;
             if (ratio <= largest) continue;

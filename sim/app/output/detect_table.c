@@ -14,7 +14,7 @@ static const char *interface_name(bool is_hosted) { return is_hosted ? "host.h" 
 
 /* ---- text ---- */
 
-enum { NUMBER_SIZE = 16 };
+constexpr int NUMBER_SIZE = 16;
 
 /* Three digits are enough to compare: 1.23, 12.3, 123, 1.23k. A dash: too few trials found it. */
 static const char *number_text(double value, char out[NUMBER_SIZE]) {

@@ -36,7 +36,9 @@ static const char *skip_lines(const char *text, size_t count) {
 
 /* The head has the settings, and the last actions cause the failure. */
 char *finding_abridge(const char *scenario) {
-    enum { LINES_MAX = 40, FIRST = 15, LAST = LINES_MAX - FIRST - 1 };
+    constexpr int LINES_MAX = 40;
+    constexpr int FIRST = 15;
+    constexpr int LAST = LINES_MAX - FIRST - 1;
     size_t lines = 0;
     for (const char *c = scenario; *c != 0; c++) lines += *c == '\n';
     if (lines <= LINES_MAX) return exit_if_null(strdup(scenario));
@@ -99,7 +101,8 @@ static bool is_inlined(const char *line) {
 /* Languages differ in which end of a backtrace is the innermost call, so both ends are kept. So is
  * each cause of a Java exception, with the call that has thrown it. */
 static void print_frames(const char *backtrace, bool is_verbose) {
-    enum { END = 6, CAUSE_LINES = 2 };
+    constexpr int END = 6;
+    constexpr int CAUSE_LINES = 2;
     static const char cause[] = "Caused by: ";
     size_t lines = 0;
     for (const char *c = backtrace; *c != 0; c++) lines += *c == '\n' && !is_inlined(c + 1);
@@ -201,7 +204,8 @@ static struct advice_context advice_of(const struct finding *f, const char *sign
 /* True if the text has only one line, and the sentence contains it. */
 static bool is_repeated(const char *text, const char *sentence) {
     const size_t length = strcspn(text, "\n");
-    return strlen(text) <= length + 1 && memmem(sentence, strlen(sentence), text, length) != nullptr;
+    return strlen(text) <= length + 1 &&
+           memmem(sentence, strlen(sentence), text, length) != nullptr;
 }
 
 /* The stacks of a stall are long, and seldom matter unless a task is blocked. Those of a server are condensed. */

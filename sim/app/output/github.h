@@ -12,7 +12,7 @@
 bool github_is_wanted(bool is_requested);
 
 /* GitHub shows no more annotations per step than this. `nth` counts failures from 1. */
-enum { GITHUB_ANNOTATIONS_MAX = 10 };
+constexpr int GITHUB_ANNOTATIONS_MAX = 10;
 
 /* Later findings are shown only if they have a shrunk scenario, as the first of each group has. */
 void github_show_finding(uint64_t nth, const struct finding *f);

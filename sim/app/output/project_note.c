@@ -34,7 +34,7 @@ static int note_java_file(const char *path, const struct stat *status, int type,
 
 /* For a directory, this is the time of the newest Java source or class below it. It is 0 without one. */
 static struct timespec time_of(const char *path) {
-    enum { DESCRIPTORS_MAX = 8 };
+    constexpr int DESCRIPTORS_MAX = 8;
     struct stat status;
     newest = (struct timespec){0};
     if (path_is_directory(path)) nftw(path, note_java_file, DESCRIPTORS_MAX, 0);

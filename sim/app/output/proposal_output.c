@@ -48,7 +48,8 @@ static void print_declaration_json(const struct proposal *p, const char *code) {
     struct json_writer w = json_begin_line(stdout, "declaration");
     json_begin_array(&w, "capabilities");
     for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++)
-        if (flag->kind == FLAG_CAPABILITY && flag->json != nullptr && host_flag_is_in(flag, p->flags))
+        if (flag->kind == FLAG_CAPABILITY && flag->json != nullptr &&
+            host_flag_is_in(flag, p->flags))
             json_put_string(&w, nullptr, flag->json);
     json_close(&w);
     json_put_lines(&w, "code", code);
@@ -59,7 +60,7 @@ static void print_declaration_json(const struct proposal *p, const char *code) {
 /* ---- text ---- */
 
 static void print_failures(const struct finding_table *table, uint64_t seeds) {
-    enum { SHOWN_MAX = 5 };
+    constexpr int SHOWN_MAX = 5;
     for (size_t i = 0; i < table->count && i < SHOWN_MAX; i++) {
         char line[OUTPUT_TEXT_MAX];
         struct text t = text_begin(line, sizeof line);

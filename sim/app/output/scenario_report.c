@@ -13,7 +13,7 @@
 #include "run/scenario/kept/kept_test.h"
 #include "run/scenario/scenario_print.h"
 
-enum { STATEMENT_MAX = 8300 };
+constexpr int STATEMENT_MAX = 8300;
 
 /* ---- text ---- */
 

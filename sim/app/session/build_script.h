@@ -11,7 +11,7 @@
 
 #include "base/os/exit_code.h"
 
-enum { BUILD_OUTPUT_SIZE = 4096 }; /* The scripts print only a few short lines. */
+constexpr int BUILD_OUTPUT_SIZE = 4096; /* The scripts print only a few short lines. */
 
 /* `words` has the script's path first, and nullptr last. `subject` names the build in the progress
  * line; nullptr: no such line is shown. Returns the script's exit status, or EXIT_INTERRUPTED. */

@@ -15,7 +15,7 @@
 #include "search/conformance/guide.h"
 #include "search/triage/repro_command.h"
 
-enum { TEST_TEXT_MAX = 4000 + NODE_NAME_SIZE };
+constexpr int TEST_TEXT_MAX = 4000 + NODE_NAME_SIZE;
 
 struct test_failure {
     char path[PATH_MAX], place[TEST_TEXT_MAX], reason[TEST_TEXT_MAX];

@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum { BYTES_NUMBER_MAX = 10 }; /* Bytes of the longest number. */
+constexpr int BYTES_NUMBER_MAX = 10; /* Bytes of the longest number. */
 
 struct bytes_writer {
     unsigned char *data; /* Borrowed. */

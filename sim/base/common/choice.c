@@ -101,7 +101,7 @@ static uint32_t next_bytes(struct choices *c, enum choice_label label, uint16_t 
                            uint32_t bound) {
     (void)subject;
     /* With uniform answers almost every packet would be lost, so seven of eight bytes mean 0. */
-    enum { FAULT_FROM = 224 };
+    constexpr int FAULT_FROM = 224;
     if (choice_table[label].kind != CHOICE_KIND_PARAMETER) {
         uint32_t byte = next_byte(c);
         if (byte < FAULT_FROM) return 0;

@@ -33,7 +33,7 @@ struct choice_list {
 
 /* The probability, as a fraction of 2^32 for each label, that a random source gives an answer
  * other than 0. */
-enum { CHOICE_NEVER = 0 };
+constexpr int CHOICE_NEVER = 0;
 #define CHOICE_UNIFORM UINT32_MAX /* All answers, including 0, are equally likely. */
 
 /* Converts a percentage. 100 % is not UINT32_MAX, which has the meaning above. */
@@ -44,7 +44,8 @@ static inline uint32_t choice_percent(uint32_t percent) {
 /* A phase of a random source begins once the nodes have taken `step` steps. The source then restarts
  * from the phase's seed, and the listed probabilities replace the earlier ones. Nothing before that
  * step depends on the phase. */
-enum { CHOICE_PHASES_MAX = 24, CHOICE_PHASE_CHANGES_MAX = 6 };
+constexpr int CHOICE_PHASES_MAX = 24;
+constexpr int CHOICE_PHASE_CHANGES_MAX = 6;
 struct choice_phase {
     uint32_t step, seed, change_count;
     struct choice_change {
@@ -58,7 +59,7 @@ struct choice_probabilities {
     struct choice_phase phases[CHOICE_PHASES_MAX]; /* They are entered in this order. */
 };
 
-enum { CHOICE_WORDS = (CHOICE_LABEL_COUNT + 63) / 64 }; /* Of a set of labels. */
+constexpr int CHOICE_WORDS = (CHOICE_LABEL_COUNT + 63) / 64; /* Of a set of labels. */
 
 /* A source of answers. It is a plain value; the arrays that it points to must outlive it. */
 struct choices {

@@ -18,7 +18,7 @@ enum choice_kind {
 /* A probability that varies with the seed: one seed in `one_in` has one of the levels, and the other
  * seeds have probability 0. Faults that stop a node are off in most seeds, because many bugs show
  * only while the cluster makes progress. */
-enum { CHOICE_LEVELS = 4 };
+constexpr int CHOICE_LEVELS = 4;
 struct choice_range {
     uint8_t one_in; /* 0: there is no range. */
     uint8_t levels[CHOICE_LEVELS];

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { MS = 1000 };
+constexpr int MS = 1000;
 
 static const char *const links_words[] = {[LINKS_DATAGRAMS] = "datagrams", [LINKS_TCP] = "tcp"};
 static const char *const ids_words[] = {[IDS_AGAIN] = "again", [IDS_ONCE] = "once"};
@@ -120,7 +120,8 @@ uint64_t config_snapshot_us(const struct cluster_config *c) {
 /* A snapshot may need several attempts. With these bounds one attempt takes a small part of the time
  * (goal.c) and of the events (stall.h) that the liveness phase has. */
 static bool has_timely_snapshots(const struct cluster_config *c) {
-    enum { CHUNKS_MAX = 2000, ELECTIONS_MAX = 100 };
+    constexpr int CHUNKS_MAX = 2000;
+    constexpr int ELECTIONS_MAX = 100;
     return c->snapshot / c->chunk <= CHUNKS_MAX &&
            config_snapshot_us(c) <= (uint64_t)ELECTIONS_MAX * c->election_us_max;
 }

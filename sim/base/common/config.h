@@ -90,7 +90,7 @@ const char *config_problem(const struct cluster_config *config);
 /* The number of halvings by which `fast_links` shortens the latency of this link. */
 static inline uint32_t config_latency_shift(const struct cluster_config *c, uint32_t source,
                                             uint32_t target) {
-    enum { HALVINGS = 4 };
+    static constexpr int HALVINGS = 4;
     return (c->fast_links >> source % 8 | c->fast_links >> target % 8) & 1 ? HALVINGS : 0;
 }
 

@@ -196,7 +196,7 @@ enum point_need {
 
 #define COVERAGE_POINT_ID(point, name, needs) COVERAGE_##point,
 enum coverage_point { COVERAGE_POINT_ROWS(COVERAGE_POINT_ID) COVERAGE_POINT_COUNT };
-enum { COVERAGE_WANTED_COUNT = COVERAGE_FULL_STORE_READ };
+constexpr int COVERAGE_WANTED_COUNT = COVERAGE_FULL_STORE_READ;
 
 const char *coverage_point_name(enum coverage_point event);
 /* Returns the text for users, which differs from the name where that has an outdated term. */

@@ -14,7 +14,7 @@ enum exemption_effect {
     EFFECT_OFF        /* Nothing settles it, so the summary of a campaign names the rule as off. */
 };
 
-enum { EXEMPTION_MESSAGES_MAX = 6 };
+constexpr int EXEMPTION_MESSAGES_MAX = 6;
 
 struct exemption {
     const char *name, *node, *argument;

@@ -10,10 +10,11 @@
 struct text;
 struct violation;
 
-enum { IGNORED_MAX = 16, IGNORED_SIGNATURE_SIZE = 96 };
+constexpr int IGNORED_MAX = 16;
+constexpr int IGNORED_SIGNATURE_SIZE = 96;
 
 /* This item stands for all rules that assume a design. Files name it by IGNORED_OUTSIDE_PAPER_NAME. */
-enum { IGNORED_OUTSIDE_PAPER = UINT16_MAX };
+constexpr int IGNORED_OUTSIDE_PAPER = UINT16_MAX;
 #define IGNORED_OUTSIDE_PAPER_NAME "all-but-paper"
 
 /* An empty list is all zeros, and so are unused items. */

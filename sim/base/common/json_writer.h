@@ -17,7 +17,7 @@
 
 #include "text.h"
 
-enum { JSON_DEPTH_MAX = 32 };
+constexpr int JSON_DEPTH_MAX = 32;
 
 /* Initialise with `file` or `text`. With neither, the output is discarded. */
 struct json_writer {

@@ -32,7 +32,7 @@ static const struct {
      "the node got \"Invalid cross-device link\": it can move no real file, and before Linux 5.19 "
      "it can move no file to another directory of TMPDIR"},
 };
-enum { REFUSAL_COUNT = sizeof refusals / sizeof refusals[0] };
+constexpr int REFUSAL_COUNT = sizeof refusals / sizeof refusals[0];
 
 const char *limit_of_error(int number) {
     for (size_t i = 0; number != 0 && i < REFUSAL_COUNT; i++)

@@ -17,7 +17,7 @@
 
 #define LIMIT_DISK_SIZE "256 MiB in files and unsynced writes"
 
-enum { LIMIT_TEXT_SIZE = 48 };
+constexpr int LIMIT_TEXT_SIZE = 48;
 
 /* `limit` is a phrase such as "256 open files". A run keeps the first one, and prefers any to a refused call. nullptr
  * changes nothing. */

@@ -8,11 +8,10 @@
 
 #include "text.h"
 
-enum {
-    OPTION_VALUES_MAX = 32,
-    OPTION_NAME_SIZE = 40,
-    OPTION_VALUES_TEXT_SIZE = OPTION_VALUES_MAX * (OPTION_NAME_SIZE + sizeof "=4294967295, ")
-};
+constexpr int OPTION_VALUES_MAX = 32;
+constexpr int OPTION_NAME_SIZE = 40;
+constexpr int OPTION_VALUES_TEXT_SIZE =
+    OPTION_VALUES_MAX * (OPTION_NAME_SIZE + sizeof "=4294967295, ");
 
 /* The items are sorted by name, and unused bytes are 0, so equal lists have equal bytes. */
 struct option_values {

@@ -37,7 +37,7 @@ static const struct unit *find_unit(const char *at, const struct unit *units) {
 
 const char *parse_quantity(const char *text, const struct unit *units, uint64_t max,
                            uint64_t *out) {
-    enum { SCALE_MAX = 1000000000 }; /* Nine decimals times a factor fit into 64 bits. */
+    constexpr int SCALE_MAX = 1000000000; /* Nine decimals times a factor fit into 64 bits. */
     uint64_t whole, fraction = 0, scale = 1;
     const char *at = parse_number(text, max, &whole);
     if (at == nullptr) return nullptr;
@@ -57,7 +57,7 @@ const char *parse_quantity(const char *text, const struct unit *units, uint64_t 
 }
 
 bool parse_duration(const char *text, uint32_t *seconds) {
-    enum { SECONDS_MAX = 1000000000 };
+    constexpr int SECONDS_MAX = 1000000000;
     static const struct unit units[] = {{"", 1}, {"s", 1}, {"m", 60}, {"h", 3600}, {0}};
     uint64_t value = 0;
     const char *end = parse_quantity(text, units, SECONDS_MAX, &value);

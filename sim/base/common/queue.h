@@ -10,7 +10,7 @@
 
 #include <stdint.h>
 
-enum { QUEUE_MAX = 4096 };
+constexpr int QUEUE_MAX = 4096;
 
 struct event {
     uint64_t due_us;

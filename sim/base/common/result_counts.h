@@ -7,14 +7,17 @@
 struct text;
 
 /* Further operations are not counted. A further error replaces the rarest one. */
-enum { RESULT_OPERATIONS_MAX = 48, RESULT_ERRORS_MAX = 6 };
-enum { RESULT_NAME_SIZE = 40, RESULT_ERROR_SIZE = 120 };
+constexpr int RESULT_OPERATIONS_MAX = 48;
+constexpr int RESULT_ERRORS_MAX = 6;
+constexpr int RESULT_NAME_SIZE = 40;
+constexpr int RESULT_ERROR_SIZE = 120;
 
 /* These names belong to no operation. They have only failures, and a single one causes a warning. */
 #define RESULT_UNCOPIED_CLIENT "copy of the client"
 #define RESULT_UNCOUNTED_ASSERTION "uncounted assertion"
 #define RESULT_FINAL_CALL "own operation after the faults"
-enum { RESULT_WARNING_COUNT = 3, RESULT_WARNING_SIZE = 280 };
+constexpr int RESULT_WARNING_COUNT = 3;
+constexpr int RESULT_WARNING_SIZE = 280;
 
 struct result_count {
     char name[RESULT_NAME_SIZE];

@@ -6,7 +6,7 @@
 
 #include "parse.h"
 
-enum { MASK_BITS = 8 };
+constexpr int MASK_BITS = 8;
 
 /* The plain number comes first, and the units of time ascend. */
 static const struct unit no_units[] = {{"", 1}, {0}};

@@ -10,7 +10,7 @@ void shortage_set_handler(void (*handler)(const char *purpose)) { own_handler = 
 
 /* Exit handlers are skipped, because a node may be in the midst of a call. */
 [[noreturn]] void shortage_exit(const char *purpose) {
-    enum { EXIT_INTERNAL = 5 };
+    constexpr int EXIT_INTERNAL = 5;
     if (own_handler != nullptr) own_handler(purpose);
     fflush(stdout);
     fprintf(stderr, "raftsim: cannot %s: out of memory\n", purpose);

@@ -13,7 +13,7 @@ struct linux_settings {
 
 /* With this flag of open(), the kernel opens a file only to write it back, as for sync(). The program does not learn of
  * an error of such a sync, so the files that it opens later report that error too, until one of them has. */
-enum { OPEN_FOR_WRITE_BACK = 1 << 30 };
+constexpr int OPEN_FOR_WRITE_BACK = 1 << 30;
 
 /* In a change, a field that is 0 keeps its value. */
 struct file_attributes {

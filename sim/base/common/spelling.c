@@ -2,7 +2,7 @@
 #include "spelling.h"
 
 uint32_t spelling_distance(const char *a, size_t length, const char *b, size_t other) {
-    enum { LENGTH_MAX = 64 };
+    constexpr int LENGTH_MAX = 64;
     uint32_t row[LENGTH_MAX + 1];
     if (length > LENGTH_MAX || other > LENGTH_MAX) return LENGTH_MAX;
     for (uint32_t j = 0; j <= other; j++) row[j] = j;

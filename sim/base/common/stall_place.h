@@ -18,7 +18,8 @@
 #include <stdint.h>
 #include <string.h>
 
-enum { STALL_PLACE_FLAG = 1 << 30, STALL_PLACE_SIZE = 400 };
+constexpr int STALL_PLACE_FLAG = 1 << 30;
+constexpr int STALL_PLACE_SIZE = 400;
 
 static inline bool stall_place_is_quotable(const char *place) {
     return *place != 0 && strlen(place) < STALL_PLACE_SIZE && strpbrk(place, "\"\\\n") == nullptr;

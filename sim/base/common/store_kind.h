@@ -27,7 +27,7 @@ enum store_kind {
     STORE_KIND_COUNT
 };
 
-enum { STORE_SEAL_SIZE = 128 };
+constexpr int STORE_SEAL_SIZE = 128;
 
 /* Returns nullptr if a file with these bytes may be replaced by one of the kind, or else why not. */
 const char *store_kind_refusal(enum store_kind kind, const char *bytes, size_t size);

@@ -70,7 +70,7 @@ void text_add_bytes(struct text *t, const char *bytes, size_t count) {
 }
 
 void text_add_seconds(struct text *t, unsigned long long time_us) {
-    enum { SECOND_US = 1000000 };
+    constexpr int SECOND_US = 1000000;
     unsigned long long fraction = time_us % SECOND_US;
     int digits = 6;
     for (; digits > 0 && fraction % 10 == 0; digits--) fraction /= 10;
@@ -133,7 +133,8 @@ static void add_substitution(struct text *t, const char *word) {
     while (end > word && end[-1] == '\n') end--;
     text_add(t, "\"$(printf '");
     for (const char *at = word; at < end; at++)
-        if (text_is_unsafe(word, at) || strchr("'\"\\%", *at) != nullptr || (at == word && *at == '-'))
+        if (text_is_unsafe(word, at) || strchr("'\"\\%", *at) != nullptr ||
+            (at == word && *at == '-'))
             text_add(t, "\\%03o", (unsigned char)*at);
         else text_add(t, "%c", *at);
     text_add(t, "')\"");

@@ -23,7 +23,7 @@ enum resource {
     RESOURCE_COUNT
 };
 
-enum { TRAFFIC_TIMEOUTS = 1000 };
+constexpr int TRAFFIC_TIMEOUTS = 1000;
 
 struct usage {
     uint64_t amounts[RESOURCE_COUNT];

@@ -35,7 +35,7 @@ static const struct field {
     enum field_type type;
     size_t offset;
 } field_table[] = {VIOLATION_FIELDS(NODE, SLOT_NUMBER, TEXT)};
-enum { FIELD_COUNT = sizeof field_table / sizeof field_table[0] };
+constexpr int FIELD_COUNT = sizeof field_table / sizeof field_table[0];
 
 struct message_signature message_signature(enum message_id message) {
     const struct violation_message *m = &message_table[message];
@@ -298,7 +298,7 @@ static const char *find_part(const char *kind) {
 }
 
 static void add_kind(struct text *t, const char *kind) {
-    enum { PART_MAX = 80 };
+    constexpr int PART_MAX = 80;
     for (const char *part = kind, *end; part != nullptr;) {
         end = find_part(part);
         const size_t length = end != nullptr ? (size_t)(end - part) : strlen(part);

@@ -177,11 +177,14 @@ struct violation_fields {
 
 /* ---- violations ---- */
 
-enum { VIOLATION_FIELDS_MAX = 12, VIOLATION_TEXT_SIZE = 400 };
-enum { VIOLATION_CALL_SIZE = 64 };
+constexpr int VIOLATION_FIELDS_MAX = 12;
+constexpr int VIOLATION_TEXT_SIZE = 400;
+constexpr int VIOLATION_CALL_SIZE = 64;
 /* A rule leaves room for what only an observer knows (run_history.h). */
-enum { EVIDENCE_OF_RULE_MAX = 12, EVIDENCE_MAX = 24 };
-enum { EVIDENCE_TEXT_SIZE = 256, EVIDENCE_LABEL_SIZE = 200 };
+constexpr int EVIDENCE_OF_RULE_MAX = 12;
+constexpr int EVIDENCE_MAX = 24;
+constexpr int EVIDENCE_TEXT_SIZE = 256;
+constexpr int EVIDENCE_LABEL_SIZE = 200;
 
 /* The packet that a cited step has handled. Only an observed run has it (packet_history.h). */
 struct evidence_packet {

@@ -70,7 +70,7 @@ void address_space_share_heap(void) {
 void address_space_keep_heap(void) {
 #ifdef M_TRIM_THRESHOLD
     /* This holds a few of the largest snapshots. More would save no further faults. */
-    enum { KEPT_BYTES = 16 << 20 };
+    constexpr int KEPT_BYTES = 16 << 20;
     if (is_limited()) return;
     mallopt(M_MMAP_THRESHOLD, KEPT_BYTES);
     mallopt(M_TRIM_THRESHOLD, KEPT_BYTES);
@@ -85,7 +85,8 @@ bool address_space_fits(const char *path) {
                                .context = &trial,
                                .progress = shared_memory_new(sizeof *child.progress),
                                .is_quiet = true};
-    const bool is_started = trial.output >= 0 && child.progress != nullptr && subprocess_start(&child);
+    const bool is_started =
+        trial.output >= 0 && child.progress != nullptr && subprocess_start(&child);
     const bool has_died = is_started && subprocess_supervise(&child) == SUBPROCESS_DIED;
     const bool fits = !has_died || !mentions_memory(trial.output);
     shared_memory_free(child.progress, sizeof *child.progress);

@@ -28,13 +28,14 @@ static bool read_after(const char *directory, const char *name, const char *key,
 /* Returns 0 for "max" and "-1", which mean that there is no limit. */
 static uint64_t read_number(const char *directory, const char *name, const char *key) {
     char text[PATH_MAX];
-    const long long number = read_after(directory, name, key, text) ? strtoll(text, nullptr, 10) : 0;
+    const long long number =
+        read_after(directory, name, key, text) ? strtoll(text, nullptr, 10) : 0;
     return number > 0 ? (uint64_t)number : 0;
 }
 
 static void limit_by_memory(uint64_t limit, uint64_t used, uint64_t *count) {
     /* raftsim itself uses a little, which must not cost a limit of 1 GiB its second worker. */
-    enum { ALLOWANCE = CPU_COUNT_WORKER_BYTES / 4 };
+    constexpr int ALLOWANCE = CPU_COUNT_WORKER_BYTES / 4;
     used = used > ALLOWANCE ? used - ALLOWANCE : 0;
     const uint64_t workers = limit > used ? (limit - used) / CPU_COUNT_WORKER_BYTES : 0;
     if (limit != 0 && workers < *count) *count = workers;

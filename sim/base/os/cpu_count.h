@@ -5,7 +5,7 @@
 #include <stdint.h>
 
 /* The memory that is set aside for each worker. A cluster in a JVM needs about that much. */
-enum { CPU_COUNT_WORKER_BYTES = 512 << 20 };
+constexpr int CPU_COUNT_WORKER_BYTES = 512 << 20;
 
 /* The CPUs on which this process may run, within the CPU quota of its control group, and for whose
  * workers there is memory; at least 1. */

@@ -60,7 +60,8 @@ static uint64_t line_in(const char *message) {
 
 /* For C, gcc passes "name" and clang "void *name(int)". A site must not depend on the compiler. */
 static void add_function(struct text *site, const char *function) {
-    enum { FUNCTION_MAX = 100 }; /* The name of a C++ template must not displace the expression. */
+    constexpr int FUNCTION_MAX =
+        100; /* The name of a C++ template must not displace the expression. */
     const char *end = function + strcspn(function, "("), *begin = end;
     while (begin > function && strchr(" *&", begin[-1]) == nullptr) begin--;
     if (begin == end) { /* As in "(anonymous namespace)::name()". */
@@ -79,7 +80,8 @@ static void record_assertion(struct crash *crash, const char *expression, const 
     if (function == nullptr) text_add(&text, "%s", expression);
     else text_add(&text, "%s:%u: %s: assertion '%s' failed", file, line, function, expression);
     if (function != nullptr) add_function(&site, function);
-    if (function == nullptr || strcmp(function, "panic") == 0) add_without_values(&site, expression);
+    if (function == nullptr || strcmp(function, "panic") == 0)
+        add_without_values(&site, expression);
     else text_add(&site, "%s", expression);
     crash->position = function != nullptr ? line : line_in(expression);
     flatten(crash->assertion);
@@ -94,7 +96,7 @@ static void record_assertion(struct crash *crash, const char *expression, const 
 
 /* glibc and musl declare this name in assert.h. */
 [[noreturn]] void __assert_fail(const char *expression, const char *file, LINE_TYPE line,
-                             const char *function) {
+                                const char *function) {
     struct crash own;
     record_assertion(kept != nullptr ? kept : &own, expression, file, (unsigned)line, function);
     if (kept == nullptr) fprintf(stderr, "%s\n", own.assertion);

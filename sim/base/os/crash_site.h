@@ -6,7 +6,9 @@
 
 #include "base/common/limit.h"
 
-enum { ASSERTION_TEXT_MAX = 200, CRASH_SITE_MAX = 200, CRASH_FRAMES_SIZE = 512 };
+constexpr int ASSERTION_TEXT_MAX = 200;
+constexpr int CRASH_SITE_MAX = 200;
+constexpr int CRASH_FRAMES_SIZE = 512;
 
 struct crash {
     char assertion[ASSERTION_TEXT_MAX]; /* One line; empty if no assertion failed. */

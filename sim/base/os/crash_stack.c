@@ -114,7 +114,7 @@ bool crash_stack_name(uintptr_t function, char *name, size_t size) {
 /* ---- the stack ---- */
 
 /* A stack of this depth is taken for a runaway recursion. */
-enum { FRAMES_MAX = 1024 };
+constexpr int FRAMES_MAX = 1024;
 
 /* The offset is written like a return address, as in the backtraces of the SDKs. Returns false if there
  * is no room for it. */

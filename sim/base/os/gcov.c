@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 /* Every node of a scenario may have its own library, and so may the state machine. */
-enum { LIBRARIES_MAX = 128 };
+constexpr int LIBRARIES_MAX = 128;
 
 typedef void gcov_function(void);
 static struct library {

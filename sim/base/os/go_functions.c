@@ -70,7 +70,8 @@ static uint64_t read_pointer(const struct elf_image *file, struct elf_image part
 }
 
 bool go_functions_find(const struct elf_image *file, struct go_functions *out) {
-    enum { TEXT_IN_MODULE = 22 * sizeof(uint64_t) }; /* From Go 1.26 on, only the module has it. */
+    constexpr int TEXT_IN_MODULE =
+        22 * sizeof(uint64_t); /* From Go 1.26 on, only the module has it. */
     const ElfW(Ehdr) * elf;
     const ElfW(Shdr) *code = elf_section_named(file, ".text");
     if (code == nullptr || elf_section_named(file, ".go.buildinfo") == nullptr) return false;

@@ -12,7 +12,7 @@
 /* <sys/time.h> is not included, because the type of `zone` varies with the C library. */
 int gettimeofday(struct timeval *out, void *zone);
 
-enum { MILLION = 1000 * 1000 };
+constexpr int MILLION = 1000 * 1000;
 
 /* ---- the real functions ---- */
 

@@ -9,7 +9,8 @@
 #include "large_memory.h"
 #include "os_error.h"
 
-enum { STACK_SIZE = 8 << 20, RESERVED_SIZE = STACK_SIZE / 2 };
+constexpr int STACK_SIZE = 8 << 20;
+constexpr int RESERVED_SIZE = STACK_SIZE / 2;
 
 struct stack_call {
     void (*function)(void *context);

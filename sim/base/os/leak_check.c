@@ -15,7 +15,11 @@ extern size_t __sanitizer_get_current_allocated_bytes(void) __attribute__((weak)
  * any number of blocks of the next size, so only those of the right size count. Another allocator has
  * other sizes, so the attempts are limited. */
 static void fill_thread_cache(void) {
-    enum { SIZE_MIN = 24, SIZE_STEP = 16, CACHED_SIZE_MAX = 1032, WANTED = 32, BLOCKS_MAX = 4096 };
+    constexpr int SIZE_MIN = 24;
+    constexpr int SIZE_STEP = 16;
+    constexpr int CACHED_SIZE_MAX = 1032;
+    constexpr int WANTED = 32;
+    constexpr int BLOCKS_MAX = 4096;
     for (size_t size = SIZE_MIN; size <= CACHED_SIZE_MAX; size += SIZE_STEP) {
         void *blocks[BLOCKS_MAX];
         size_t count = 0;

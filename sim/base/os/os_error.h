@@ -15,9 +15,9 @@ struct os_error {
 };
 
 /* An SDK has reported a fault of its own, which the operation describes. */
-enum { OS_ERROR_INTERNAL = -1 };
+constexpr int OS_ERROR_INTERNAL = -1;
 /* A program of a server's description does not work, as the operation describes. */
-enum { OS_ERROR_DESCRIPTION = -2 };
+constexpr int OS_ERROR_DESCRIPTION = -2;
 
 /* Returns the text of the number. */
 const char *os_error_cause(const struct os_error *error);

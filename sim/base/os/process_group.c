@@ -62,7 +62,7 @@ bool process_group_can_run(const char *path) {
 /* ---- starting and stopping ---- */
 
 enum { READER, WRITER };
-enum { OWN_DESCRIPTOR_FIRST = 10 }; /* A shell script may use the descriptors up to 9. */
+constexpr int OWN_DESCRIPTOR_FIRST = 10; /* A shell script may use the descriptors up to 9. */
 
 struct setup {
     int requests[2], replies[2], lifeline[2];
@@ -155,7 +155,10 @@ void process_groups_disown(void) {
 
 /* The numbers of the fields are those of proc_pid_stat(5). */
 static void add_process(pid_t pid, struct process_group_usage *sum) {
-    enum { NAME = 2, TIME_FIRST = 14, TIME_LAST = 17, RESIDENT_PAGES = 24 };
+    constexpr int NAME = 2;
+    constexpr int TIME_FIRST = 14;
+    constexpr int TIME_LAST = 17;
+    constexpr int RESIDENT_PAGES = 24;
     char path[64], line[1024];
     snprintf(path, sizeof path, "/proc/%ld/stat", (long)pid);
     int file = open(path, O_RDONLY | O_CLOEXEC);

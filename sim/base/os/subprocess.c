@@ -237,7 +237,9 @@ struct subprocess_sideline subprocess_set_sideline(struct subprocess_sideline si
 }
 
 void subprocess_backoff(uint32_t *pause_us) {
-    enum { PAUSE_US_MIN = 100, PAUSE_US_MAX = 20000 }; /* Most runs take about a millisecond. */
+    /* Most runs take about a millisecond. */
+    constexpr int PAUSE_US_MIN = 100;
+    constexpr int PAUSE_US_MAX = 20000;
     if (*pause_us < PAUSE_US_MIN) *pause_us = PAUSE_US_MIN;
     struct subprocess_sideline sideline = subprocess_set_sideline((struct subprocess_sideline){0});
     if (sideline.work != nullptr) sideline.work(sideline.context, *pause_us);

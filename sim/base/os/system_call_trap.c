@@ -39,7 +39,7 @@ static void execute(int call, greg_t *registers) {
 }
 
 static void on_signal(int number, siginfo_t *info, void *context) {
-    enum { CODE_USER_DISPATCH = 2 };
+    constexpr int CODE_USER_DISPATCH = 2;
     if (info->si_code != CODE_USER_DISPATCH) {
         signal(number, SIG_DFL);
         raise(number);

@@ -10,7 +10,7 @@
 #include <pthread.h>
 #include <stdint.h>
 
-enum { THREAD_POOL_MAX = 255 };
+constexpr int THREAD_POOL_MAX = 255;
 
 struct thread_pool {
     uint32_t count; /* Threads, not counting the caller. */

@@ -11,7 +11,8 @@
 #include "base/common/usage.h"
 
 /* The program sends this signal whenever it has used THREADED_TICK_MS of CPU time. */
-enum { THREADED_TICK_SIGNAL = SIGPROF, THREADED_TICK_MS = 50 };
+constexpr int THREADED_TICK_SIGNAL = SIGPROF;
+constexpr int THREADED_TICK_MS = 50;
 
 struct threaded_services {
     /* The readable name of the function that starts at this address; nullptr in a system library. It is

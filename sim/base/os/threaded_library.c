@@ -61,7 +61,7 @@ extern const unsigned char threaded_runtime[];
 extern const size_t threaded_runtime_size;
 
 /* Each takes address space of its own, and some of the dynamic linker's static TLS. */
-enum { RUNTIMES_MAX = 8 };
+constexpr int RUNTIMES_MAX = 8;
 static const struct threaded_entry *runtimes[RUNTIMES_MAX];
 static char library_paths[RUNTIMES_MAX][PATH_MAX];
 static struct link_map *library_files[RUNTIMES_MAX];
@@ -125,7 +125,7 @@ static int visit_objects(int (*visit)(struct dl_phdr_info *, size_t, void *), vo
 
 /* The dynamic linker cannot be left in the middle of a constructor, except by ending the process. */
 static void refuse(const char *reason) {
-    enum { EXIT_INVALID_INPUT = 2 };
+    constexpr int EXIT_INVALID_INPUT = 2;
     fprintf(stderr, "raftsim: cannot %s: %s\n", operation, reason);
     _exit(EXIT_INVALID_INPUT);
 }

@@ -7,7 +7,7 @@
 
 #include "base/common/text.h"
 
-enum { WARNINGS_MAX = 32 }; /* Further ones are only printed. */
+constexpr int WARNINGS_MAX = 32; /* Further ones are only printed. */
 
 static struct warning warnings[WARNINGS_MAX];
 static size_t warning_count;

@@ -5,7 +5,7 @@
 
 #include <stddef.h>
 
-enum { WARNING_TEXT_SIZE = 8192 }; /* It has room for a path. */
+constexpr int WARNING_TEXT_SIZE = 8192; /* It has room for a path. */
 
 struct warning {
     const char *kind; /* A literal from the kinds in json_fields.c. */

@@ -25,7 +25,7 @@ struct client_reply {
 };
 
 /* A read is not checked once this many replies have followed its request. */
-enum { REPLIES_MAX = 2 * OPERATIONS_MAX };
+constexpr int REPLIES_MAX = 2 * OPERATIONS_MAX;
 
 struct client_checker {
     bool is_full;          /* It has forgotten an open acknowledgement, and cannot continue. */

@@ -5,7 +5,7 @@
 
 /* The high bits of an id name a client, and the low ones count its operations. */
 static uint32_t bucket_of(uint64_t id) {
-    enum { CLIENT_STRIDE = 401 };
+    constexpr int CLIENT_STRIDE = 401;
     return (uint32_t)((id + (id >> 48) * CLIENT_STRIDE) % OPERATION_BUCKETS);
 }
 

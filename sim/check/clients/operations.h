@@ -20,7 +20,8 @@ struct client_operation {
     uint64_t older;       /* The number of the next operation in its bucket. */
 };
 
-enum { OPERATIONS_MAX = 32768, OPERATION_BUCKETS = 4096 };
+constexpr int OPERATIONS_MAX = 32768;
+constexpr int OPERATION_BUCKETS = 4096;
 
 /* A hash table whose items are a ring, so that the oldest one is forgotten. Operations are numbered from 1.
  * To empty it, set `count` to 0. */

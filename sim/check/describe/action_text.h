@@ -11,7 +11,7 @@
 #include "base/common/text.h"
 #include "cluster/world/action.h"
 
-enum { ACTION_TEXT_MAX = 768 }; /* The longest text, with its end. */
+constexpr int ACTION_TEXT_MAX = 768; /* The longest text, with its end. */
 
 /* In the order of enum crash_point and enum node_option; each list ends with nullptr. */
 extern const char *const action_point_names[], *const action_option_names[];

@@ -5,7 +5,7 @@
 
 #include "cluster/world/cluster.h"
 
-enum { APPLY_HISTORY_MAX = 4096 };
+constexpr int APPLY_HISTORY_MAX = 4096;
 
 enum apply_kind {
     APPLY_UNKNOWN, /* The node has not reached the index, or the history has forgotten it. */

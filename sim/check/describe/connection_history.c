@@ -64,7 +64,7 @@ void connection_history_add(struct connection_history *h, const struct cluster *
 /* A few closes are usual after the faults, and one that has stopped explains no stall. */
 static bool keeps_closing(const struct connection_history *h, const struct cluster *c,
                           const struct closing_route *r) {
-    enum { COUNT_MIN = 4 };
+    constexpr int COUNT_MIN = 4;
     return r->count >= COUNT_MIN && r->last_us >= c->clock_us - (c->clock_us - h->liveness_us) / 4;
 }
 
@@ -88,7 +88,7 @@ static void cite_closing(const struct closing_route *r, struct violation *v) {
 /* A server may have a connection for each call, so those without a reply come first. */
 void connection_history_cite(const struct connection_history *h, const struct cluster *c,
                              struct violation *v) {
-    enum { LINES_MAX = 3 };
+    constexpr int LINES_MAX = 3;
     uint32_t count = 0;
     if (v->check != CHECK_PROGRESS) return;
     for (int is_unanswered = 1; is_unanswered >= 0; is_unanswered--)

@@ -5,7 +5,8 @@
 
 #include "cluster/world/cluster.h"
 
-enum { CONNECTIONS_KEPT = 64, CLOSING_ROUTES_MAX = 32 };
+constexpr int CONNECTIONS_KEPT = 64;
+constexpr int CLOSING_ROUTES_MAX = 32;
 
 /* All zeros is the state before the first action. */
 struct connection_history {

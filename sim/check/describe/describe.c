@@ -413,7 +413,7 @@ static const struct {
     {wait_for_clients, WAITING_CLIENTS},
     {wait_for_removal, WAITING_MEMBERSHIP_CHANGE},
 };
-enum { WAIT_COUNT = sizeof waits / sizeof waits[0] };
+constexpr int WAIT_COUNT = sizeof waits / sizeof waits[0];
 
 enum waiting_for describe_waiting(const struct cluster *c) {
     char unused[1];

@@ -5,7 +5,7 @@
 
 #include "cluster/world/cluster.h"
 
-enum { DESCRIPTION_LOGS_SIZE = 4096 };
+constexpr int DESCRIPTION_LOGS_SIZE = 4096;
 
 /* The texts consist of whole lines. A text that is too long is cut off and ends with the line
  * "...". */

@@ -15,7 +15,8 @@ enum exchange_type {
     EXCHANGE_REFUSED /* It refuses a request, or gives up one that it had taken. */
 };
 
-enum { EXCHANGE_KINDS_MAX = 256, EXCHANGE_LABEL_SIZE = EVIDENCE_LABEL_SIZE };
+constexpr int EXCHANGE_KINDS_MAX = 256;
+constexpr int EXCHANGE_LABEL_SIZE = EVIDENCE_LABEL_SIZE;
 
 struct exchange_kind {
     enum exchange_type type;

@@ -12,7 +12,9 @@
 #include "node/files/lost_files.h"
 #include "node_text.h"
 
-enum { SCENARIO_FAULTS_MAX = 10, RANDOM_FAULTS_MAX = 3, LOSSES_MAX = 5 };
+constexpr int SCENARIO_FAULTS_MAX = 10;
+constexpr int RANDOM_FAULTS_MAX = 3;
+constexpr int LOSSES_MAX = 5;
 
 struct choice_of_faults {
     const struct cluster *c;

@@ -24,7 +24,7 @@ enum past_kind {
     PAST_KIND_COUNT
 };
 
-enum { PAST_FAULTS_MAX = 16 }; /* Of each kind. */
+constexpr int PAST_FAULTS_MAX = 16; /* Of each kind. */
 
 struct past_fault {
     uint64_t number; /* Among all faults of the run, from 1. */

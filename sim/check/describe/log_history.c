@@ -80,7 +80,9 @@ struct observer *log_history_begin(struct log_history *h, struct observer *next)
 
 /* ---- selecting ---- */
 
-enum { LAST_LINES = 3, NEW_LINES = 3, OTHER_LINES = 2 };
+constexpr int LAST_LINES = 3;
+constexpr int NEW_LINES = 3;
+constexpr int OTHER_LINES = 2;
 enum order { BY_LAST_OCCURRENCE, BY_FIRST_OCCURRENCE };
 
 struct selection {
@@ -95,11 +97,12 @@ struct selection {
 };
 
 static bool is_shown(const struct selection *s, const struct past_line *line) {
-    enum { COMPARED_MAX = LOG_HISTORY_TEXT_SIZE / 2 }; /* Either text may be cut off. */
+    constexpr int COMPARED_MAX = LOG_HISTORY_TEXT_SIZE / 2; /* Either text may be cut off. */
     const char *text = line->text + strspn(line->text, "\t");
     const size_t length = strnlen(text, COMPARED_MAX);
-    if (s->message != nullptr && (memmem(s->message, strlen(s->message), text, length) != nullptr ||
-                               memmem(s->backtrace, strlen(s->backtrace), text, length) != nullptr))
+    if (s->message != nullptr &&
+        (memmem(s->message, strlen(s->message), text, length) != nullptr ||
+         memmem(s->backtrace, strlen(s->backtrace), text, length) != nullptr))
         return true;
     for (uint32_t i = 0; i < s->count; i++)
         if (s->items[i].line->hash == line->hash) return true;

@@ -6,7 +6,8 @@
 #include "base/common/violation.h"
 #include "describe.h"
 
-enum { LOG_HISTORY_LINES = 24, LOG_HISTORY_TEXT_SIZE = 320 };
+constexpr int LOG_HISTORY_LINES = 24;
+constexpr int LOG_HISTORY_TEXT_SIZE = 320;
 
 struct log_history {
     struct observer observer; /* First: the observer is this. */

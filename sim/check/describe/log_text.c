@@ -75,7 +75,7 @@ void log_text_terms(const struct cluster *c, node_id id, uint32_t runs, uint64_t
 }
 
 void log_text_held(const struct cluster *c, node_id id, struct text *out) {
-    enum { RUNS_SHOWN = 6 };
+    constexpr int RUNS_SHOWN = 6;
     const struct node_view *v = cluster_view(c, id);
     text_add(out, "n%u holds%s", id, v->last == v->snapshot.index ? " no entry" : "");
     log_text_terms(c, id, RUNS_SHOWN, 0, out);
@@ -85,7 +85,9 @@ void log_text_held(const struct cluster *c, node_id id, struct text *out) {
 
 /* A long text loses its middle, because names that are alike tend to differ at their end. */
 static void add_abridged(const char *text, struct text *out) {
-    enum { HEAD = 11, TAIL = 6, DOTS = 3 };
+    constexpr int HEAD = 11;
+    constexpr int TAIL = 6;
+    constexpr int DOTS = 3;
     char kept[HEAD + DOTS + TAIL + 1];
     struct text t = text_begin(kept, sizeof kept);
     size_t length = strlen(text);
@@ -136,7 +138,8 @@ static void add_applied(const struct log_source *s, const struct apply_record *r
 
 /* ---- one node in a line ---- */
 
-enum { LINE_ENTRIES = 5, LINE_RANGES = 3 };
+constexpr int LINE_ENTRIES = 5;
+constexpr int LINE_RANGES = 3;
 
 static void add_log_line(const struct log_source *s, node_id id, struct text *out) {
     const struct log log = log_of(s->cluster, id);

@@ -29,7 +29,7 @@ struct log_source {
  *
  *     n2 log: snapshot 1/3, 1/4..1/20, 1/21 "x=5", 2/22 no-op; commit 21
  *     n2 applied: ..., 21 "x=5", 23 "x=6" */
-enum { LOG_TEXT_LINE_SIZE = 512 };
+constexpr int LOG_TEXT_LINE_SIZE = 512;
 void log_text_line(const struct log_source *s, node_id id, struct text *out);
 
 /* Adds whole lines with the logs of the nodes side by side, around the index. For the index 0, that is
@@ -38,7 +38,7 @@ void log_text_line(const struct log_source *s, node_id id, struct text *out);
  *     index  7         8         9         10
  *     n2     t1 "x=6"  t1 "x=7"  t2 no-op  t3 no-op  | leader in term 3, commit 10, applied 10
  *     n3     t1 "x=6"  t1 "x=7"  t1 "x=8"            | follower in term 3, commit 9, applied 9 */
-enum { LOG_TEXT_NODES_MAX = 7 }; /* Further nodes are only counted. */
+constexpr int LOG_TEXT_NODES_MAX = 7; /* Further nodes are only counted. */
 void log_text_table(const struct log_source *s, node_set nodes, uint64_t index, struct text *out);
 
 #endif

@@ -65,7 +65,7 @@ void crash_add_text(struct text *t, node_id id, bool is_exit, uint64_t count, co
 }
 
 bool panic_repeats_kind(const char *kind, const char *message) {
-    enum { QUOTED_MIN = 12 }; /* Later characters may differ, since a kind has no numbers. */
+    constexpr int QUOTED_MIN = 12; /* Later characters may differ, since a kind has no numbers. */
     const char *quote = strstr(kind, ": ");
     if (quote != nullptr && strlen(quote + 2) >= QUOTED_MIN &&
         strncmp(message, quote + 2, QUOTED_MIN) == 0)

@@ -5,7 +5,7 @@
 #include "base/common/violation.h"
 #include "triggers.h"
 
-enum { PACKET_HISTORY_STEPS = 2048 }; /* An earlier step is cited without its packet. */
+constexpr int PACKET_HISTORY_STEPS = 2048; /* An earlier step is cited without its packet. */
 
 /* All zeros is the state before the first action. */
 struct packet_history {

@@ -9,7 +9,8 @@
 
 /* The names that a scenario gave the operations of clients, such as "x=1", s1 or r1. */
 struct operation_names {
-    const char *(*name_of)(const void *context, uint64_t operation); /* nullptr: there are no names. */
+    const char *(*name_of)(const void *context,
+                           uint64_t operation); /* nullptr: there are no names. */
     const void *context;
 };
 
@@ -35,7 +36,7 @@ void performed_text_caused(const struct operation_names *names, const struct clu
                            const struct performed *p, const char *separator, struct text *out);
 
 /* The size of a buffer for the lines of one action. */
-enum { PERFORMED_LOGS_MAX = 8192 };
+constexpr int PERFORMED_LOGS_MAX = 8192;
 /* Adds the lines that a hosted node has logged in the action, and those of its panic, as
  * describe_lines() does. */
 void performed_text_logs(const struct performed *p, struct text *out);

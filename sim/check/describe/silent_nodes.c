@@ -1,7 +1,7 @@
 #include "silent_nodes.h"
 
 node_set silent_nodes(const struct cluster *c) {
-    enum { REQUESTS = 8 }; /* A few may be in flight at a healthy node. */
+    constexpr int REQUESTS = 8; /* A few may be in flight at a healthy node. */
     const struct kv_history *h = &c->kv_history;
     uint32_t counts[NODE_MAX + 1] = {0};
     node_set undecided = c->live_quorum, silent = 0;

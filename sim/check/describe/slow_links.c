@@ -70,7 +70,7 @@ static void cite_slow_links(const struct cluster *c, const struct links *links, 
 }
 
 void slow_links_cite(const struct cluster *c, struct violation *v) {
-    enum { LINES_MAX = 3 };
+    constexpr int LINES_MAX = 3;
     const node_set nodes = c->is_liveness_phase ? c->live_quorum : cluster_ids(c);
     struct links cited = {0};
     uint32_t lines = 0;

@@ -39,7 +39,7 @@ static const char *has_or_have(node_set nodes) {
 static bool is_recent(const struct stall *s, uint64_t step) { return step > s->out->middle_step; }
 
 static bool repeats(const struct stall *s, const struct exchange_kind *kind) {
-    enum { REPEATS_MIN = 3 };
+    constexpr int REPEATS_MIN = 3;
     return kind->count >= REPEATS_MIN && is_recent(s, kind->last_step);
 }
 
@@ -251,7 +251,7 @@ struct packet_type {
     node_set sources, targets;
 };
 
-enum { PACKET_TYPES_MAX = 8 };
+constexpr int PACKET_TYPES_MAX = 8;
 struct cycle {
     uint64_t packets, step;
     node_set sources, targets;
@@ -361,7 +361,7 @@ static void cite_kind(const struct stall *s, const struct exchange_kind *kind) {
 
 /* Nodes that disagree about the members explain many stalls. Equal configurations share a line. */
 static void cite_configurations(const struct stall *s) {
-    enum { LINES_MAX = 4 };
+    constexpr int LINES_MAX = 4;
     const struct cluster *c = s->c;
     node_set rest = 0;
     FOR_EACH_NODE (id, c->live_quorum)
@@ -557,7 +557,8 @@ static node_id find_ahead(const struct cluster *c, node_id leader) {
 void stall_report_write(const struct cluster *c, const struct stall_watch *w,
                         const struct exchange *e, enum stall_limit limit, const char *full,
                         struct stall_report *out) {
-    enum { ELECTIONS_MIN = 4 }; /* Half of them span an election timeout, and a few heartbeats. */
+    constexpr int ELECTIONS_MIN =
+        4; /* Half of them span an election timeout, and a few heartbeats. */
     struct stall s = {
         .c = c, .watch = w, .exchange = e, .waiting_for = describe_waiting(c), .out = out};
     if (c->level >= LEVEL_ROLE) s.leader = cluster_leader(c, c->live_quorum);

@@ -10,7 +10,7 @@
 #include "cluster/world/cluster.h"
 
 /* If a node has more pending writes, the completion of an old one counts as its own trigger. */
-enum { TRIGGERS_KEPT = 64 };
+constexpr int TRIGGERS_KEPT = 64;
 
 /* All zeros is the state before the first event. */
 struct triggers {

@@ -21,7 +21,7 @@ enum {
 };
 
 typedef uint32_t tree_id; /* 0: none. */
-enum { TREE_ROOT = 1 };
+constexpr int TREE_ROOT = 1;
 
 struct tree_record {
     uint64_t index, term;

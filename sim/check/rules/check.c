@@ -161,7 +161,7 @@ void checks_observe(struct checks *k, const struct cluster *c, const struct step
     if (k->found.violation.is_found) last_step_describe(k, record, &k->found.violation);
     if (k->found.violation.is_found && !k->has_history) forget_steps(&k->found.violation);
     if (k->found.violation.is_found) withdraw_if_untimely(k, c);
-    enum { COMPARE_STEPS = 1024 };
+    constexpr int COMPARE_STEPS = 1024;
     if (c->steps < k->compare_at || k->found.undecided != nullptr) return;
     k->compare_at = c->steps + COMPARE_STEPS;
     checks_compare(k, c);

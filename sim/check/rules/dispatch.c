@@ -249,7 +249,7 @@ static void observe_answer(struct checks *k, const struct observation *o) {
 
 /* raftsim offers a snapshot only after commands, so periodic no-ops can fill the log of an idle node. */
 static const char *describe_full_log(const struct checks *k, const struct observation *o) {
-    enum { NOOPS_MIN = 64 };
+    constexpr int NOOPS_MIN = 64;
     const struct log_shadow *log = &k->nodes[o->node].memory;
     uint64_t index = log->last;
     while (index > log->base && record_of(k, shadow_at(log, index))->command == 0) index--;

@@ -15,7 +15,7 @@ struct idle_time {
 
 /* To be called after each step of the node, starting with a struct that is all 0. */
 static inline void idle_time_step(struct idle_time *t, const struct cluster *c, node_id id) {
-    enum { PER_MILLE = 1000 };
+    constexpr int PER_MILLE = 1000;
     const struct process *p = &c->processes[id];
     uint64_t end_us = c->clock_us < t->until_us ? c->clock_us : t->until_us;
     uint64_t idle_us = end_us > t->from_us ? end_us - t->from_us : 0;

@@ -48,7 +48,7 @@ static void confirm(struct checks *k, const struct observation *o, uint64_t now)
  * The leader can only measure that time with its own clock. */
 static bool is_within_lease(const struct cluster *c, node_id leader, uint64_t stamp,
                             uint64_t at_us) {
-    enum { PER_MILLE = 1000 };
+    constexpr int PER_MILLE = 1000;
     if (c->config.lease_us == 0 || stamp == 0) return false;
     uint64_t timeout_us = (uint64_t)c->config.election_us_min *
                           (uint64_t)(PER_MILLE + c->clocks[leader].slowness) / PER_MILLE;

@@ -170,7 +170,7 @@ void check_apply_state(struct checks *k, const struct observation *o, uint64_t i
 void check_apply_committed(struct checks *k);
 
 /* The client of the commands that a scenario quotes without a session. */
-enum { QUOTED_CLIENT = CONFIG_CLIENTS_MAX + 1 };
+constexpr int QUOTED_CLIENT = CONFIG_CLIENTS_MAX + 1;
 /* A regression test ends, perhaps with an open acknowledgement. */
 void check_acknowledged_unfinished(struct checks *k);
 /* All acknowledged commands are due. */

@@ -44,7 +44,7 @@ static bool is_empty(const struct checks *k, const struct node_shadow *n) {
  * will lose its log, gets a snapshot that has been under way for a while. If older entries do reach
  * it, the run ends undecided. */
 void shadow_forget_compacted(struct checks *k) {
-    enum { RECENT = TREE_INDEXES_MAX / 2 };
+    constexpr int RECENT = TREE_INDEXES_MAX / 2;
     if (k->tree.top <= RECENT) return;
     uint64_t base = k->tree.top - RECENT;
     k->found.reach |= REACH_PARTS;

@@ -93,7 +93,7 @@ struct restore {
     uint64_t from, to;
 };
 
-enum { PROVENANCE_LOSSES_MAX = 4 };
+constexpr int PROVENANCE_LOSSES_MAX = 4;
 
 /* How the log and the state machine of a node came to be as they are (provenance.h). */
 struct provenance {
@@ -222,7 +222,7 @@ struct proposal {
     uint64_t command, term;
     node_id leader;
 };
-enum { CHECK_PROPOSALS_MAX = 16 }; /* For each client; an older one may have been forwarded. */
+constexpr int CHECK_PROPOSALS_MAX = 16; /* For each client; an older one may have been forwarded. */
 
 /* The leader of a term, with the log that it had when elected. */
 struct leader_record {
@@ -247,7 +247,7 @@ struct miss {
     struct violation violation;
 };
 
-enum { CHECK_TERMS_MAX = 65536 };
+constexpr int CHECK_TERMS_MAX = 65536;
 
 struct checks {
     struct findings found;

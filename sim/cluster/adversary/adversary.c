@@ -14,7 +14,8 @@
 #include "split_crash.h"
 
 /* Some groups never become quiet, and some moves cannot have their effect. */
-enum { NODE_EVENTS_MAX = 64, RETRIES_MAX = 4 };
+constexpr int NODE_EVENTS_MAX = 64;
+constexpr int RETRIES_MAX = 4;
 
 /* The first move only lets the nodes start. */
 void adversary_begin(struct cluster *c) {
@@ -82,7 +83,8 @@ static void note_effect(struct cluster *c, struct move *m) {
 
 static void end_move(struct cluster *c, const struct move *m) {
     const struct move_row *row = &move_table[m->kind];
-    if (row->has_effect != nullptr && !m->has_effect && !m->is_disturbed) cluster_cover(c, row->point);
+    if (row->has_effect != nullptr && !m->has_effect && !m->is_disturbed)
+        cluster_cover(c, row->point);
     if (m->repeated.source != 0) held_packets_release(c, WITHHELD_REPEATED);
     if (m->releases) {
         held_packets_release(c, WITHHELD_OUTLIVING);
@@ -99,7 +101,7 @@ static bool may_arrive(struct cluster *c, const struct move *m, struct packet *p
 
 /* Such a timer is part of the node's reaction, and no timeout. */
 static bool continues_at_timer(const struct cluster *c, node_id id) {
-    enum { AT_ONCE_US = 100 };
+    constexpr int AT_ONCE_US = 100;
     const struct process *p = &c->processes[id];
     return p->may_have_delayed_task || p->has_deferred || p->shutdown == SHUTDOWN_BEGUN ||
            (p->timer_us != 0 && p->timer_us <= AT_ONCE_US);
@@ -121,7 +123,7 @@ static bool may_happen(struct cluster *c, const struct move *m, struct event eve
 
 /* Even the shortest timer counts for something, so that a node cannot tick for ever. */
 static uint64_t timer_length_us(const struct cluster *c, node_id id) {
-    enum { TICKS_PER_HEARTBEAT_MAX = 128 };
+    constexpr int TICKS_PER_HEARTBEAT_MAX = 128;
     const struct process *p = &c->processes[id];
     const uint64_t least_us = 1 + c->config.heartbeat_us / TICKS_PER_HEARTBEAT_MAX;
     if (p->timer_us != 0) return p->timer_us > least_us ? p->timer_us : least_us;
@@ -269,10 +271,9 @@ static void note_packets(struct cluster *c, struct move *m, node_id id) {
 }
 
 static void choose_interruption(struct cluster *c, node_id id, uint32_t changes) {
-    enum {
-        LOG_REPLACED = VIEW_TRUNCATED | VIEW_INSTALLED,
-        RARE = VIEW_ELECTED | LOG_REPLACED | VIEW_MEMBERS_APPENDED | VIEW_MEMBERS_COMMITTED
-    };
+    constexpr int LOG_REPLACED = VIEW_TRUNCATED | VIEW_INSTALLED;
+    constexpr int RARE =
+        VIEW_ELECTED | LOG_REPLACED | VIEW_MEMBERS_APPENDED | VIEW_MEMBERS_COMMITTED;
     struct adversary *a = &c->adversary;
     const bool is_rare = (changes & RARE) != 0;
     const enum choice_label label = is_rare ? CHOICE_STOP_AT_RARE : CHOICE_STOP_AT_COMMON;

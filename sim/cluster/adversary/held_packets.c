@@ -5,7 +5,7 @@
 #include "group.h"
 
 /* Each event of a move pays for passing over the held packets. */
-enum { LATE_MAX = 24 };
+constexpr int LATE_MAX = 24;
 
 struct packet *held_packets_at(struct cluster *c, uint32_t position) {
     const struct event event = queue_at(&c->queue, position);

@@ -70,10 +70,10 @@ bool late_replies_hold(struct cluster *c, struct packet *p) {
 
 /* A comeback needs two elections, or three if the wrong node wins one. */
 void late_replies_give_up(struct cluster *c) {
-    enum { ELECTIONS_MAX = 3 };
+    constexpr int ELECTIONS_MAX = 3;
     const struct packet *p = late_replies_blocking(c);
     if (p != nullptr && c->clock_us - c->adversary.late.blocked_us >
-                         (uint64_t)ELECTIONS_MAX * c->config.election_us_max)
+                            (uint64_t)ELECTIONS_MAX * c->config.election_us_max)
         release_link(c, p->source, p->target, NODE_FOLLOWER);
 }
 
@@ -85,7 +85,8 @@ void late_replies_release(struct cluster *c, node_id id) {
     node_set sources = 0;
     for (uint32_t i = 0; i < c->queue.count; i++) {
         const struct packet *p = held_packets_at(c, i);
-        if (p != nullptr && p->withheld == WITHHELD_LATE && p->target == id && p->target_role == role)
+        if (p != nullptr && p->withheld == WITHHELD_LATE && p->target == id &&
+            p->target_role == role)
             sources |= node_bit(p->source);
     }
     const bool is_comeback = c->adversary.round.comeback != COMEBACK_NONE;

@@ -120,7 +120,7 @@ static struct move_choice challenge_survivor(struct cluster *c) {
 /* A drawn kind is accepted with the probability of its label. So its weight is a setting of the seed,
  * which the fuzzer can reuse. */
 static struct move_choice draw_move(struct cluster *c, node_set among, uint32_t excluded_kinds) {
-    enum { DRAWS_MAX = 100 };
+    constexpr int DRAWS_MAX = 100;
     for (uint32_t i = 0; i < DRAWS_MAX; i++) {
         const uint32_t kind = choice_take(c->choices, CHOICE_MOVE_KIND, 0, MOVE_DRAWN_COUNT);
         if ((excluded_kinds >> kind & 1) || !adversary_chooses(c, move_table[kind].label, 0))

@@ -17,7 +17,8 @@ static bool wait_suits(const struct cluster *c, node_id id) { return c->processe
 
 /* This is also the move without an actor, if no node is running. */
 static void wait_plan(struct cluster *c, struct move *m) {
-    enum { EVENTS_MIN = 10, EVENTS_RANGE = 50 };
+    constexpr int EVENTS_MIN = 10;
+    constexpr int EVENTS_RANGE = 50;
     m->group = m->actor != 0 ? group_choose(c, m->actor) : cluster_ids(c);
     m->events = EVENTS_MIN + choice_take(c->choices, CHOICE_WAIT_EVENTS, 0, EVENTS_RANGE);
 }
@@ -96,7 +97,7 @@ static bool forward_suits(const struct cluster *c, node_id id) {
 }
 
 static void write_plan(struct cluster *c, struct move *m) {
-    enum { BURST_MAX = 32 };
+    constexpr int BURST_MAX = 32;
     plan_request(c, m);
     m->is_disturbed = c->level < LEVEL_LOG;
     while (m->requests < BURST_MAX && adversary_chooses(c, CHOICE_BURST, m->actor)) m->requests++;

@@ -7,7 +7,9 @@
 #include "group.h"
 
 /* Many libraries keep some entries behind a snapshot, so only a longer absence needs one. */
-enum { WRITES_MIN = 2, DOUBLINGS_MAX = 4, SNAPSHOT_WRITES = 8 };
+constexpr int WRITES_MIN = 2;
+constexpr int DOUBLINGS_MAX = 4;
+constexpr int SNAPSHOT_WRITES = 8;
 
 static void plan_time(const struct cluster *c, struct move *m, uint32_t elections,
                       uint32_t writes) {
@@ -27,7 +29,7 @@ bool leave_behind_suits(const struct cluster *c, node_id id) {
 }
 
 void leave_behind_plan(struct cluster *c, struct move *m) {
-    enum { ELECTIONS = 5 };
+    constexpr int ELECTIONS = 5;
     const uint32_t doublings =
         choice_take(c->choices, CHOICE_MISSED_WRITES, m->actor, DOUBLINGS_MAX + 1);
     m->group = others(c, m->actor);
@@ -36,7 +38,8 @@ void leave_behind_plan(struct cluster *c, struct move *m) {
 }
 
 void catch_up_plan(struct cluster *c, struct move *m) {
-    enum { ELECTIONS = 2, WRITES = 8 };
+    constexpr int ELECTIONS = 2;
+    constexpr int WRITES = 8;
     m->group = cluster_ids(c);
     plan_time(c, m, ELECTIONS, WRITES);
 }

@@ -12,7 +12,7 @@ static bool is_of_catch_up(const struct cluster *c, const struct packet *p) {
 }
 
 void repeated_reply_choose(struct cluster *c, uint32_t slot) {
-    enum { OVERTAKING_MAX = 3 };
+    constexpr int OVERTAKING_MAX = 3;
     struct repeated_reply *r = &c->adversary.move.repeated;
     const struct packet *p = network_packet(&c->network, slot);
     const node_id id = p->source;

@@ -13,7 +13,8 @@
  * whole pages alone, the same field of all nodes would compete for the same set of the processor's
  * cache. */
 static size_t stride_of(size_t size) {
-    enum { PAGE = 4096, BIT = 21 * 64 };
+    constexpr int PAGE = 4096;
+    constexpr int BIT = 21 * 64;
     return (size + PAGE - 1) / PAGE * PAGE + BIT;
 }
 

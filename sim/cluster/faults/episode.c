@@ -17,7 +17,7 @@ struct episode_step {
 
 /* Many libraries keep some entries behind a snapshot, for followers that are not far behind. A follower
  * that lacks this many needs the snapshot. */
-enum { LAG_ENTRIES = 24 };
+constexpr int LAG_ENTRIES = 24;
 
 static node_id newest_leader(const struct cluster *c) { return cluster_leader(c, cluster_ids(c)); }
 
@@ -267,7 +267,7 @@ static void isolate_with_learners(struct cluster *c) {
 }
 
 /* The first part of a tail is longer than what later leaders append before the old one leads again. */
-enum { TAIL_ENTRIES = 8 };
+constexpr int TAIL_ENTRIES = 8;
 
 /* If the others can elect a successor without the follower, that one keeps acknowledging the entries that
  * the leader will lose. Otherwise the first of those entries is a membership change. */
@@ -287,7 +287,7 @@ static void begin_tail(struct cluster *c) {
 
 /* The replies to the rest of the tail are held until their leader has been elected again. */
 static void extend_tail(struct cluster *c) {
-    enum { HOLD_ELECTIONS = 8 };
+    constexpr int HOLD_ELECTIONS = 8;
     c->episode.held_us = c->clock_us + (uint64_t)HOLD_ELECTIONS * c->config.election_us_max;
     plan_burst(c, c->episode.leader, LAG_ENTRIES);
 }
@@ -414,7 +414,7 @@ bool episode_begin(struct cluster *c) {
 void episode_end(struct cluster *c) { c->episode = (struct episode){0}; }
 
 void episode_tick(struct cluster *c) {
-    enum { PATIENCE_ELECTIONS = 6 };
+    constexpr int PATIENCE_ELECTIONS = 6;
     struct episode *e = &c->episode;
     const struct episode_step *step = e->step;
     schedule_event(c, 0, EVENT_FAULT, c->config.heartbeat_us);

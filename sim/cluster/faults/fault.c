@@ -108,7 +108,7 @@ bool fault_may_compact(const struct cluster *c, node_id id) {
 }
 
 void fault_compact(struct cluster *c, node_id id) {
-    enum { COMPACT_AFTER_MAX = 32 }; /* The highest value in profiles that do not fill logs. */
+    constexpr int COMPACT_AFTER_MAX = 32; /* The highest value in profiles that do not fill logs. */
     struct process *p = &c->processes[id];
     if (p->is_compacting || c->config.compact_after > COMPACT_AFTER_MAX) return;
     if (!fault_may_compact(c, id)) return;

@@ -12,7 +12,7 @@
 #include "partition.h"
 
 /* A planned crash comes before one of a step's first effects, or at its end if it has fewer. */
-enum { FAULT_CRASH_POINTS = 8 };
+constexpr int FAULT_CRASH_POINTS = 8;
 
 /* ---- fault.c: these faults happen at once ---- */
 

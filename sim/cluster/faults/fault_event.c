@@ -11,7 +11,9 @@
 /* Early preemption points and short times are more likely. A stall may last into the liveness phase,
  * so it is at most a quarter of an election timeout, which cannot depose a leader there. */
 static void stall_task(struct cluster *c, node_id id) {
-    enum { TIME_HALVINGS = 8, CANDIDATE_POINTS = 40, CANDIDATE_HALVINGS = 2 };
+    constexpr int TIME_HALVINGS = 8;
+    constexpr int CANDIDATE_POINTS = 40;
+    static constexpr int CANDIDATE_HALVINGS = 2;
     uint32_t points_max = node_facts(c->impl)->stall_points, doublings_max = 0;
     while (1u << doublings_max < points_max) doublings_max++;
     uint32_t doublings = choice_take(c->choices, CHOICE_STALL, id, 1 + doublings_max);
@@ -30,7 +32,7 @@ static void stall_task(struct cluster *c, node_id id) {
 }
 
 void fault_schedule(struct cluster *c, node_id id) {
-    enum { SEEDS = 1000 }; /* A small seed is easy to read in a scenario. */
+    constexpr int SEEDS = 1000; /* A small seed is easy to read in a scenario. */
     if (!c->processes[id].is_alive || c->config.schedules == SCHEDULES_OFF) return;
     struct action shuffle = {.type = ACTION_SHUFFLE, .node = id};
     shuffle.u.count = choice_take(c->choices, CHOICE_SHUFFLE, id, SEEDS);
@@ -43,7 +45,7 @@ void fault_schedule(struct cluster *c, node_id id) {
 /* With file-errors, this sync succeeds, and a later call of the node returns EIO. Most nodes read only
  * when they start, and may handle the errors of their first read but not those of the next ones. */
 static void fail_next_call(struct cluster *c, node_id id) {
-    enum { READS_MAX = 8 };
+    constexpr int READS_MAX = 8;
     static const enum action_type calls[] = {ACTION_FAIL_WRITE, ACTION_FAIL_SYNC, ACTION_FAIL_READ,
                                              ACTION_FAIL_FILE};
     uint32_t count = sizeof calls / sizeof calls[0] - !fault_has_lasting_errors(c);
@@ -56,8 +58,9 @@ static void fail_next_call(struct cluster *c, node_id id) {
 
 /* The node may exit several times before there is room again. */
 static void fill_disk(struct cluster *c, node_id id) {
-    enum { FREE_BYTES_MAX = 128 }; /* Few bytes are most likely to end within the next write. */
-    enum { HALF_BLOCKS_MAX = 4 };
+    constexpr int FREE_BYTES_MAX =
+        128; /* Few bytes are most likely to end within the next write. */
+    constexpr int HALF_BLOCKS_MAX = 4;
     uint32_t more_us = choice_take(c->choices, CHOICE_FULL_TIME, id, c->config.hang_us_max);
     struct action full = {.type = ACTION_FULL, .node = id, .u.until_us = c->clock_us + 1 + more_us};
     if (c->config.file_errors != 0 && c->config.space_model != 0)
@@ -98,7 +101,7 @@ void fault_first_start(struct cluster *c, node_id id) {
 
 /* Each corruption is an event of its own, because the checks compare the disk after each one. */
 void fault_restart(struct cluster *c, node_id id) {
-    enum { AGAIN_US = 1000 };
+    constexpr int AGAIN_US = 1000;
     struct process *p = &c->processes[id];
     bool is_corrupt = downtime_is_corrupt(c, id);
     struct action corruption = {.type = ACTION_CORRUPT, .node = id};

@@ -10,7 +10,7 @@
 /* A leader is isolated before it is asked for the change, which it can therefore never commit. If it
  * compacts first, its log then holds only entries that it will lose. */
 static void begin(struct cluster *c, node_id id, node_id leader) {
-    enum { DOUBLINGS = 5 };
+    constexpr int DOUBLINGS = 5;
     enum { LEADER_COMPACTS, ISOLATED_COMPACTS, NOBODY_COMPACTS, COMPACTION_COUNT };
     uint32_t doublings = choice_take(c->choices, CHOICE_ISOLATION_TIME, id, DOUBLINGS);
     uint32_t compaction = choice_take(c->choices, CHOICE_ISOLATION_LOGS, id, COMPACTION_COUNT);

@@ -7,7 +7,7 @@
 #include "cluster/world/perform.h"
 
 static void await_next_part(struct cluster *c) {
-    enum { AFTERMATH_ELECTIONS = 4 };
+    constexpr int AFTERMATH_ELECTIONS = 4;
     c->long_outage.due_us = c->clock_us + c->config.election_us_max;
     c->aftermath_us =
         c->long_outage.due_us + (uint64_t)AFTERMATH_ELECTIONS * c->config.election_us_max;
@@ -23,7 +23,8 @@ void fault_begin_outage(struct cluster *c, node_id id) {
 
 /* The longest suspension, of eight minutes, is one that a connection of Linux survives. */
 void fault_continue_outage(struct cluster *c) {
-    enum { SHORTEST_US = 30 * 1000 * 1000, DOUBLINGS = 5 };
+    constexpr int SHORTEST_US = 30 * 1000 * 1000;
+    constexpr int DOUBLINGS = 5;
     struct long_outage *o = &c->long_outage;
     if (c->clock_us < o->due_us) return;
     if (o->has_suspended) {

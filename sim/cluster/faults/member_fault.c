@@ -21,7 +21,7 @@ bool fault_may_replace(const struct cluster *c) {
 }
 
 void fault_begin_replacement(struct cluster *c, node_id id) {
-    enum { ELECTIONS_MAX = 3 };
+    static constexpr int ELECTIONS_MAX = 3;
     struct member_fault *f = &c->member_fault;
     assert(fault_may_replace(c));
     c->kv->replaced = id;
@@ -48,7 +48,7 @@ static void bring_back_member(struct cluster *c, struct member_fault *f) {
 
 /* A change in a small cluster may need all other nodes, so the absence ends if the change takes too long. */
 static void keep_away(struct cluster *c, struct member_fault *f) {
-    enum { PATIENCE_ELECTIONS = 4 };
+    constexpr int PATIENCE_ELECTIONS = 4;
     const enum replacement_step first = f->misses_leave ? REPLACEMENT_NONE : REPLACEMENT_LEFT;
     if (f->is_away && c->clock_us >= f->due_us) bring_back_member(c, f);
     if (f->is_away || f->away == 0 || c->kv->replacement.step < first) return;
@@ -60,7 +60,8 @@ static void keep_away(struct cluster *c, struct member_fault *f) {
 /* The new member first gets the time to catch up, because it could not win without the log. A rival then misses
  * some writes, and the leader is stopped. Returns false once the new member leads, or has had its chances. */
 static bool favour_new_member(struct cluster *c, struct member_fault *f, node_id id) {
-    enum { CATCH_UP_ELECTIONS = 1, RESULT_ELECTIONS = 2 };
+    constexpr int CATCH_UP_ELECTIONS = 1;
+    constexpr int RESULT_ELECTIONS = 2;
     const node_id leader = leader_presumed(c, cluster_ids(c));
     if (leader == id && f->is_away) cluster_cover(c, COVERAGE_NEW_MEMBER_LEADS);
     if (leader == id) cluster_cover(c, COVERAGE_NEW_MEMBER_ELECTED);
@@ -88,7 +89,7 @@ static bool favour_new_member(struct cluster *c, struct member_fault *f, node_id
 
 /* A request that meets a fault often fails only at the client's timeout, so each step gets few attempts. */
 bool fault_replacement_is_overdue(const struct cluster *c) {
-    enum { PATIENCE_ELECTIONS = 2 };
+    constexpr int PATIENCE_ELECTIONS = 2;
     const struct kv_replacement *r = &c->kv->replacement;
     return c->kv->replaced != 0 && c->member_fault.extends_faults &&
            replacement_is_between_members(r->step) &&

@@ -34,7 +34,7 @@ static void handle_election(struct cluster *c, node_id id) {
  * and seldom in the round of heartbeats that has its number. Copies of it arrive in many rounds. The
  * late packet may be the leader's, or the reply to it. */
 static void echo_old_packets(struct cluster *c, node_id id) {
-    enum { COPIES_MAX = 8 };
+    constexpr int COPIES_MAX = 8;
     const struct node_view *v = cluster_view(c, id);
     uint32_t slots[2 * COPIES_MAX], count = 0, by_direction[2] = {0};
     for (uint32_t position = 0; position < c->queue.count; position++) {

@@ -11,7 +11,7 @@
 #include "fault.h"
 
 /* A leader refuses a change until it has committed an entry of its term and the previous change. */
-enum { OPERATOR_TRIES = 8 };
+constexpr int OPERATOR_TRIES = 8;
 
 /* The kinds of membership change, which are the answers to CHOICE_CHANGE. */
 enum change_kind {
@@ -112,7 +112,7 @@ static void choose_change(struct cluster *c, node_id leader) {
 }
 
 void operator_plan_change(struct cluster *c, node_id leader, node_id id) {
-    enum { PLANNED_KIND_COUNT = 4 };
+    constexpr int PLANNED_KIND_COUNT = 4;
     static const enum change_kind of_voter[PLANNED_KIND_COUNT] = {CHANGE_NONE, CHANGE_LEARNER,
                                                                   CHANGE_REMOVE, CHANGE_MOVE};
     static const enum change_kind of_other[PLANNED_KIND_COUNT] = {CHANGE_NONE, CHANGE_LEARNER,
@@ -154,7 +154,7 @@ void operator_demote(struct cluster *c, node_id leader, node_id id) {
 
 /* Many draws name a node that already has its new role, or one that may not get it. */
 bool operator_change_now(struct cluster *c, node_id leader, uint32_t voters_min) {
-    enum { DRAWS_MAX = 8 };
+    constexpr int DRAWS_MAX = 8;
     const struct node_members m = cluster_members(c, leader);
     struct action *change = &c->operator.request;
     if (voters_min > node_set_count(m.voters)) voters_min = node_set_count(m.voters);

@@ -23,7 +23,7 @@ struct partition {
     node_set side;         /* Halves, bridge: one of the sides. */
 };
 
-enum { PARTITION_ACTIONS_MAX = NODE_MAX };
+constexpr int PARTITION_ACTIONS_MAX = NODE_MAX;
 
 /* Writes the actions that cut the links of the shape among the nodes 1 to `node_count`, and returns
  * their number. REQUIRES: `first` and `second` are nodes. */

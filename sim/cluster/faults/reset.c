@@ -27,7 +27,8 @@ void fault_reset(struct cluster *c, node_id id) {
 }
 
 bool fault_silence(struct cluster *c, node_id id) {
-    enum { CONNECTIONS_MAX = 4, LENGTHS = 4 };
+    constexpr int CONNECTIONS_MAX = 4;
+    constexpr int LENGTHS = 4;
     struct action a = {.type = ACTION_SILENCE, .node = id};
     a.source = (node_id)(1 + choice_take(c->choices, CHOICE_RESET_PEER, id, cluster_count(c)));
     if (!cluster_listens(c, id) || !node_set_has(c->processes[id].connected, a.source))

@@ -24,7 +24,7 @@ void fault_skew_wall(struct cluster *c, node_id id) {
 /* As with other faults, half of the jumps hit the leader. They take no choice, so the engine cannot keep
  * them out of the setup phase. */
 void fault_move_wall(struct cluster *c) {
-    enum { TICKS_PER_JUMP = 2 };
+    constexpr int TICKS_PER_JUMP = 2;
     if (c->config.wall_jump_us == 0 || c->setup_awaits != 0) return;
     uint64_t random = wall_random(c, 0);
     if (random_next(&random) % TICKS_PER_JUMP != 0) return;

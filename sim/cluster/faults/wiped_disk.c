@@ -18,7 +18,7 @@ bool fault_wipe_if_safe(struct cluster *c, node_id id) {
 /* A wipe is an event of its own, because the checks of the step of a crash have yet to probe the disk.
  * By the time of the restart, the other nodes have probably stored all that this one had. */
 bool fault_wipe(struct cluster *c, node_id id) {
-    enum { AGAIN_US = 1000 };
+    constexpr int AGAIN_US = 1000;
     bool is_unlimited = c->config.wipe_same_id != 0;
     if (!is_unlimited && !node_set_has(wipe_candidates(c), id)) return false;
     if (choice_take(c->choices, CHOICE_WIPE, id, 2) == 0) return false;

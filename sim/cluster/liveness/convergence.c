@@ -97,7 +97,7 @@ static bool have_same_state(const struct cluster *c) {
 }
 
 bool liveness_lacks_replies(const struct cluster *c) {
-    enum { UNANSWERED_MIN = 16 };
+    constexpr int UNANSWERED_MIN = 16;
     const struct unanswered *u = &c->goal.unanswered;
     if (u->count < UNANSWERED_MIN) return false;
     FOR_EACH_NODE (id, liveness_members(c))

@@ -13,7 +13,7 @@
 
 /* Only a node's own deadline reveals a silent connection, and a minute is a common one. */
 static uint64_t silence_us(const struct cluster *c) {
-    enum { DEADLINE_US = 60 * 1000 * 1000 };
+    static constexpr int DEADLINE_US = 60 * 1000 * 1000;
     return c->has_silence ? DEADLINE_US : 0;
 }
 
@@ -127,7 +127,7 @@ enum {
 
 /* Slow clocks and their timers take longer by up to `drift` per mille. */
 uint64_t stage_elections_us(const struct cluster *c, uint32_t count) {
-    enum { PER_MILLE = 1000 };
+    constexpr int PER_MILLE = 1000;
     return count * schedule_longest_election_us(c) * (PER_MILLE + c->config.drift) / PER_MILLE;
 }
 
@@ -157,7 +157,7 @@ static uint64_t late_us(const struct cluster *c) {
 
 /* A snapshot shows no progress until it is installed, and a follower may need a few of them. */
 uint64_t goal_stable_limit_us(const struct cluster *c) {
-    enum { SNAPSHOTS = 4 };
+    constexpr int SNAPSHOTS = 4;
     return stage_elections_us(c, goal_stable_elections(c)) + goal_clients_us(c) + late_us(c) +
            SNAPSHOTS * (config_snapshot_us(&c->config) + c->config.install_us);
 }

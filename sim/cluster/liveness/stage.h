@@ -7,7 +7,7 @@
 /* The length of GOAL_STAY, in election timeouts. A leader that sends no heartbeats is deposed after
  * one timeout, and one with a faulty check-quorum steps down after two. A read must complete within
  * half of the stage (the check `read-completion`). */
-enum { STAY_ELECTIONS = 8 };
+constexpr int STAY_ELECTIONS = 8;
 
 /* ---- goal.c ---- */
 

@@ -14,7 +14,7 @@ static const enum action_type requests[GOAL_BURST_REQUESTS] = {
     ACTION_PROPOSE, ACTION_PROPOSE,     ACTION_READ,        ACTION_PROPOSE,  ACTION_PROPOSE,
     ACTION_PROPOSE, ACTION_READ,        ACTION_RECONFIGURE, ACTION_TRANSFER, ACTION_PROPOSE,
     ACTION_READ,    ACTION_RECONFIGURE, ACTION_TRANSFER};
-enum { KIND_COUNT = 4 };
+constexpr int KIND_COUNT = 4;
 
 void burst_begin(struct cluster *c, node_set targets) {
     c->goal.burst.targets |= targets;

@@ -92,8 +92,9 @@ static void begin_removal(struct cluster *c, node_id leaving) {
 /* The pause between two requests doubles, up to 32 election timeouts, because a library may append
  * an entry for each refusal, or restart the change at each request. */
 static void note_request(struct cluster *c, node_id leaving) {
-    enum { DOUBLINGS_MAX = 5 };
-    enum { READS = 8 }; /* A removal takes one or two round trips, and so does a read. */
+    constexpr int DOUBLINGS_MAX = 5;
+    static constexpr int READS =
+        8; /* A removal takes one or two round trips, and so does a read. */
     struct removal *r = &c->goal.removal;
     if (r->voter == 0) begin_removal(c, leaving);
     r->voter = leaving;
@@ -146,7 +147,8 @@ static bool is_in_office(const struct cluster *c) {
 /* A leader that steps down only when no command is pending never does so under load. In a run with a
  * load, the operator therefore waits for longer than a handover may take before it shuts that node down. */
 static void begin_load(struct cluster *c) {
-    enum { LOAD_ELECTIONS = 4, COMMANDS_PER_ELECTION_MAX = 300 };
+    constexpr int LOAD_ELECTIONS = 4;
+    constexpr int COMMANDS_PER_ELECTION_MAX = 300;
     struct removal *r = &c->goal.removal;
     if (c->goal.stage != GOAL_REMOVAL || c->config.liveness_load == 0 || r->has_loaded) return;
     if (!r->is_of_leader || !is_in_office(c) || has_voter(c, r->voter)) return;

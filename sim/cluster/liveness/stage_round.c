@@ -107,7 +107,7 @@ static void cut_links(struct cluster *c) {
 /* The packets of a short cut are sent again with the next heartbeat, so several commands commit at once.
  * Three timeouts are enough for most elections, and for check-quorum to depose a leader. */
 static uint64_t length_us(const struct cluster *c) {
-    enum { ISOLATION_ELECTIONS = 3 };
+    constexpr int ISOLATION_ELECTIONS = 3;
     if (c->goal.round.kind == ROUND_ISOLATION) return stage_elections_us(c, ISOLATION_ELECTIONS);
     if (c->goal.round.kind == ROUND_RESTART) return c->config.latency_us_min;
     return c->config.heartbeat_us / 2;

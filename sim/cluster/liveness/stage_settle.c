@@ -103,7 +103,7 @@ static void count_reelections(struct cluster *c) {
  * have ended by themselves in that time. Nothing can replace a missing voter, so that wait is
  * shorter. It only lets the nodes discard the configuration, or learn of a later one. */
 static bool is_intervention_due(const struct cluster *c) {
-    enum { WIDEN_ELECTIONS = 12 };
+    constexpr int WIDEN_ELECTIONS = 12;
     if (c->clock_us > c->goal.due_us) return liveness_is_blocked(c);
     return c->has_changed && stage_elapsed_us(c) > stage_elections_us(c, WIDEN_ELECTIONS) &&
            liveness_can_widen(c);

@@ -20,7 +20,7 @@ static bool may_be_silent(const struct cluster *c, node_id id) {
  * timeout. It also takes at most HEARTBEATS_MAX heartbeat intervals, because others count those to
  * detect that their own disk hangs. */
 static uint64_t slowness_us(const struct cluster *c) {
-    enum { HEARTBEATS_MAX = 16 };
+    constexpr int HEARTBEATS_MAX = 16;
     if (c->goal.stay.is_silent) return stage_elections_us(c, STAY_ELECTIONS / 2);
     uint64_t us = stage_slack_us(c, 1) / 3,
              most_us = (uint64_t)HEARTBEATS_MAX * c->config.heartbeat_us;

@@ -34,7 +34,7 @@ void match_begin(struct cluster *c) {
  * target's match index is the leader's last index, if the node reports match indexes. With periodic
  * no-ops, that is so only between two heartbeats, or never. */
 void match_tick(struct cluster *c) {
-    enum { TICKS_PER_HEARTBEAT = 8 };
+    constexpr int TICKS_PER_HEARTBEAT = 8;
     const struct goal *g = &c->goal;
     const struct node_view *v = cluster_view(c, g->leader);
     const void *node = cluster_node(c, g->leader);
@@ -61,7 +61,7 @@ static void schedule_proposal(struct cluster *c) {
 void transfer_begin(struct cluster *c) {
     /* The commands thus keep arriving for 8 packets and syncs in a row, which is more than a
      * transfer takes. */
-    enum { PROPOSALS = 16 };
+    constexpr int PROPOSALS = 16;
     struct goal *g = &c->goal;
     struct action a = {.type = ACTION_TRANSFER, .source = g->leader, .node = g->transfer.target};
     g->transfer.is_refused = action_perform(c, &a) == ACTION_OK && c->effects.refused;

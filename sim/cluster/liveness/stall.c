@@ -87,7 +87,7 @@ static bool is_in_election(struct stall_watch *w, const struct cluster *c, node_
 /* Client 0 writes again every few election timeouts, so a longer gap may hide elections. */
 static bool may_hide_elections(struct stall_watch *w, const struct cluster *c,
                                const struct progress_point *now) {
-    enum { GAP_ELECTIONS = 8 };
+    constexpr int GAP_ELECTIONS = 8;
     const uint64_t gap_us = now->clock_us - w->executed.clock_us;
     const uint64_t applied = c->processes[c->record.node].applied + c->kv->write_count;
     if (applied > w->executed_index) {
@@ -162,14 +162,16 @@ static uint64_t storm_events(const struct cluster_config *config) {
     uint64_t longest_us = config->election_us_max;
     if (longest_us < config->client_us) longest_us = config->client_us;
     /* A node may ignore `chunk`, and send a large snapshot in parts of a few dozen bytes. */
-    enum { BYTES_PER_EVENT = 16 };
+    constexpr int BYTES_PER_EVENT = 16;
     return config->snapshot / BYTES_PER_EVENT +
            STALL_STORM_EVENTS * (1 + longest_us / ((uint64_t)config->heartbeat_us * 100));
 }
 
 void stall_begin(struct stall_watch *w, const struct cluster *c, bool is_screening) {
-    enum { SCREEN_STORM_ELECTIONS = 4, SCREEN_STABLE_ELECTIONS = 12, SCREEN_ELECTIONS = 24 };
-    enum { EVIDENCE_ELECTIONS = 4 };
+    constexpr int SCREEN_STORM_ELECTIONS = 4;
+    constexpr int SCREEN_STABLE_ELECTIONS = 12;
+    constexpr int SCREEN_ELECTIONS = 24;
+    constexpr int EVIDENCE_ELECTIONS = 4;
     const uint64_t events = storm_events(&c->config), deadline = goal_deadline_elections(c);
     w->node_events = deadline > GOAL_ELECTIONS ? events * deadline / GOAL_ELECTIONS : events;
     w->idle_steps = c->idle_steps;
@@ -236,7 +238,7 @@ uint64_t stall_node_events(const struct stall_watch *w, const struct cluster *c)
  * the events of the first. The steps must grow too, because requests may have excused all events
  * of the first half. */
 static bool is_growing(const struct stall_watch *w, const struct progress_point *now) {
-    enum { RATE_SHARE_MIN = 16 }; /* A lower share of a storm's rate may be noise. */
+    constexpr int RATE_SHARE_MIN = 16; /* A lower share of a storm's rate may be noise. */
     const uint64_t recent_us = events_us(w, &w->middle, now);
     return recent_us > 2 * events_us(w, &w->stable, &w->middle) &&
            now->step - w->middle.step > w->middle.step - w->stable.step &&

@@ -20,9 +20,9 @@
  * nodes take up to 820 events (20,000 seeds of 1 to 9 nodes); nodes that stall until the deadline
  * take 11,000 (mutant T03). Events also count as time: a tenth of this number counts as a tenth of
  * the deadline. */
-enum { STALL_STORM_EVENTS = 50000 };
+constexpr int STALL_STORM_EVENTS = 50000;
 
-enum { STALL_ERRORS_MAX = 64 }; /* Any further kind of error always counts as a new one. */
+constexpr int STALL_ERRORS_MAX = 64; /* Any further kind of error always counts as a new one. */
 
 enum stall_limit {
     STALL_NO_LIMIT,

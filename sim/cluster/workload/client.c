@@ -73,7 +73,7 @@ void client_begin_final_requests(struct cluster *c) {
 
 /* A client that has found no leader waits longer before its next request. */
 void client_occasion(struct cluster *c, uint32_t number) {
-    enum { PATIENCE = 7 };
+    constexpr int PATIENCE = 7;
     if (c->goal.is_idle && number != 0) return;
     if (number == 0 && choice_take(c->choices, CHOICE_CLIENT_PAUSE, 0, 2) != 0) {
         uint64_t more_us =

@@ -277,7 +277,7 @@ static bool needs_proposal(const struct cluster *c) {
  * again if the nodes have not converged long after its last command. A read may need that entry, too
  * (D 6.4). Those writes become ever rarer, so that a stall shows that it waits for the read. */
 static void write_again_if_unsettled(struct cluster *c) {
-    enum { PATIENCES = 3 };
+    constexpr int PATIENCES = 3;
     struct client *client = &c->clients[0];
     if (!goal_is_settling(&c->goal) || c->goal.stage == GOAL_QUIET || !client->has_written) return;
     const struct final_requests *f = &c->goal.final;
@@ -293,7 +293,7 @@ void client_ask_now(struct cluster *c, uint32_t number, node_id leader) {
 /* After a change of the leader, the new one may reply to the requests of the old one. Such replies
  * have long ended when the limit of the liveness phase passes, unless every reply is misdirected. */
 bool client_waits_for_misdirected_reply(const struct cluster *c) {
-    enum { RECENT_TIMEOUTS = 32 };
+    constexpr int RECENT_TIMEOUTS = 32;
     const struct misdirected_reply *reply = &c->reports.misdirected_reply;
     if (reply->node == 0 || !c->is_liveness_phase) return false;
     return !c->clients[0].has_written &&

@@ -37,7 +37,7 @@ static bool has_many_uncommitted(const struct cluster *c, node_id id) {
  * behind their requests. A leader without an entry of its term gets one in spite of uncommitted
  * entries, since it can commit nothing else (5.4.2). */
 bool client_may_ask(const struct cluster *c, node_id id) {
-    enum { BACKLOG_MAX = 4 };
+    constexpr int BACKLOG_MAX = 4;
     if (cluster_backlog(c, id) > BACKLOG_MAX || client_load_is_full(c, id) ||
         cluster_reserves_log(c, id))
         return false;

@@ -207,7 +207,7 @@ enum node_option {
     OPTION_COUNT
 };
 
-enum { ACTION_FASTEST = -500 }; /* The clock runs at twice the rate. */
+constexpr int ACTION_FASTEST = -500; /* The clock runs at twice the rate. */
 
 /* The effect before which a node crashes, in the order in which effects are carried out. */
 enum crash_point { CRASH_NONE, CRASH_SAVE, CRASH_SEND, CRASH_APPLY, CRASH_ANSWER, CRASH_END };

@@ -71,7 +71,7 @@ struct move {
     uint64_t timers_us[NODE_MAX + 1];
 };
 
-enum { ROUND_REQUESTS_MAX = 16 };
+constexpr int ROUND_REQUESTS_MAX = 16;
 
 /* The present round (leader_round.h). */
 struct leader_round {

@@ -9,7 +9,7 @@
 #include "cluster.h"
 
 /* A quarter of the lowest limit of threads. */
-enum { CLIENT_LOAD_MAX = 256 };
+constexpr int CLIENT_LOAD_MAX = 256;
 
 static inline bool client_load_is_full(const struct cluster *c, node_id id) {
     return c->processes[id].drained_us >

@@ -106,7 +106,7 @@ struct gathered_reports {
     } misdirected_reply; /* The last reply of a node that its client had not asked. */
 };
 
-enum { CLUSTER_SIDE_ACTIONS_MAX = 2 * NETWORK_PACKETS_MAX + 1 };
+constexpr int CLUSTER_SIDE_ACTIONS_MAX = 2 * NETWORK_PACKETS_MAX + 1;
 
 /* What observers are told about the action that is being performed. */
 struct action_record {
@@ -135,12 +135,13 @@ struct cluster {
     size_t stride;
 
     /* Set by the owner of the cluster. */
-    struct observer *observer;   /* The first observer, borrowed; nullptr: there is none. */
-    struct cluster_place *place; /* Written at each call of a node; borrowed; nullptr: not needed. */
-    void (*before_call)(void);   /* Called before a node starts, steps or stops; may be nullptr. */
-    bool is_scripted;            /* A scenario is played, which may name packets by their labels. */
-    bool has_scripted_changes;   /* It changes the members, which only the views show. */
-    bool has_scripted_commands;  /* It proposes commands, or reads them. */
+    struct observer *observer; /* The first observer, borrowed; nullptr: there is none. */
+    struct cluster_place
+        *place;                 /* Written at each call of a node; borrowed; nullptr: not needed. */
+    void (*before_call)(void);  /* Called before a node starts, steps or stops; may be nullptr. */
+    bool is_scripted;           /* A scenario is played, which may name packets by their labels. */
+    bool has_scripted_changes;  /* It changes the members, which only the views show. */
+    bool has_scripted_commands; /* It proposes commands, or reads them. */
 
     /* The run and its progress (engine.c). */
     const struct disk_driver *disk_driver;
@@ -157,8 +158,8 @@ struct cluster {
      * retries during a fault that outlasts its phase. */
     uint64_t excused_events;
     uint64_t digest; /* A hash over all events: equal runs have equal digests. */
-    uint64_t
-        *packet_digest; /* Gets a hash over the bytes that hosted nodes send, unless it is nullptr. */
+    uint64_t *
+        packet_digest; /* Gets a hash over the bytes that hosted nodes send, unless it is nullptr. */
 
     /* What the setup phase of HOST_SETUP_PHASE still waits for: the first apply of these voters, and with
      * bit 0 an acknowledgement. */
@@ -335,7 +336,7 @@ static inline bool cluster_has_clients(const struct cluster *c) {
 
 /* The node's own clock, which started with the cluster's. */
 static inline uint64_t cluster_node_us(const struct cluster *c, node_id id) {
-    enum { PER_MILLE = 1000 };
+    constexpr int PER_MILLE = 1000;
     const struct node_clocks *own = &c->clocks[id];
     if (own->slowness == 0) return c->clock_us + own->ahead_us;
     return c->clock_us * PER_MILLE / (uint64_t)(PER_MILLE + own->slowness) + own->ahead_us;
@@ -348,7 +349,7 @@ static inline uint64_t cluster_wall_offset_us(const struct cluster *c, node_id i
 
 /* A stamp never decreases, and grows with each read, so it tells whether a packet was sent before a
  * read or after it. With leases its high bits also hold the time. No stamp is 0. */
-enum { STAMP_SHIFT = 16 };
+constexpr int STAMP_SHIFT = 16;
 static inline uint64_t cluster_stamp(const struct cluster *c) {
     return 1 + c->stamps.read_count + (c->config.lease_us > 0 ? c->clock_us << STAMP_SHIFT : 0);
 }

@@ -15,7 +15,7 @@ static bool hears_kernel(const struct cluster *c, node_id id, node_id peer) {
 /* A node that dials again without a pause would use up the steps of the run. After a few attempts, it
  * therefore gets the refusal only for a retransmission. */
 static void refuse(struct cluster *c, node_id id, node_id peer) {
-    enum { REFUSALS_MAX = 4 };
+    constexpr int REFUSALS_MAX = 4;
     struct process *p = &c->processes[id];
     if (c->record.cause.event != HOSTED_DISCONNECTED) p->refusals = 0;
     if (p->refusals == REFUSALS_MAX || node_set_has(p->resets, peer)) return;

@@ -34,7 +34,7 @@ static bool is_outsider(struct cluster *c, node_id id) {
 
 /* True if the last entries of the node each have another term, and no node knows of their commit. */
 static bool follows_fallen_leaders(struct cluster *c, node_id id) {
-    enum { SERIES = 8 };
+    constexpr int SERIES = 8;
     uint64_t last = cluster_view(c, id)->last;
     for (node_id i = 1; i <= cluster_count(c); i++)
         if (cluster_view(c, i)->commit + SERIES >= last) return false;
@@ -65,7 +65,8 @@ static void count_role(struct cluster *c, node_id id, enum node_role role) {
  * pre-vote would make one. */
 static bool is_handed_over(const struct cluster *c, node_id id, uint64_t term) {
     node_id source = c->record.source;
-    if (source == 0 || c->record.received != nullptr || !c->processes[source].is_alive) return false;
+    if (source == 0 || c->record.received != nullptr || !c->processes[source].is_alive)
+        return false;
     const struct node_view *leader = cluster_view(c, source);
     return leader->role == NODE_LEADER && leader->term == term && leader->transfer == id;
 }

@@ -81,7 +81,7 @@ static void corrupt_if_chosen(struct cluster *c, node_id id) {
  * world therefore tries only a few times. A random fault fills a disk for at most `hang_us_max`, but a
  * statement may do so for ever. An executable that has quit waits for something else, such as a lease. */
 static uint64_t least_down_us(const struct cluster *c, node_id id) {
-    enum { DOWN_US_MIN = 1000 };
+    constexpr int DOWN_US_MIN = 1000;
     const uint64_t full_us = c->processes[id].full_us;
     if (c->processes[id].has_quit && node_facts(c->impl)->is_supervised)
         return (uint64_t)c->config.election_us_max * (c->processes[id].late_exits + 1);

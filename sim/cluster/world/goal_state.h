@@ -44,10 +44,10 @@ enum round_kind {
 enum { GOAL_ROUNDS_MAX = 4, GOAL_BURST_REQUESTS = 13 /* For a leader. */ };
 
 /* The commands of GOAL_LOAD in the longest election timeout, at most. */
-enum { GOAL_LOAD_RATE = 32 };
+constexpr int GOAL_LOAD_RATE = 32;
 
 /* This many needless elections in a row are a storm. */
-enum { GOAL_STORM_ELECTIONS = 16 };
+constexpr int GOAL_STORM_ELECTIONS = 16;
 
 /* What a run has chosen to do once the live quorum has converged. It does not change. */
 struct goal_agenda {

@@ -30,7 +30,7 @@ enum guarantee {
 typedef uint32_t guarantee_set; /* Bit i is guarantee i. */
 
 static inline guarantee_set guarantee_bit(enum guarantee g) { return (guarantee_set)1 << g; }
-enum { GUARANTEES_OF_REQUESTS = (1 << GUARANTEE_COUNT) - (1 << GUARANTEE_SOME_VOTER) };
+constexpr int GUARANTEES_OF_REQUESTS = (1 << GUARANTEE_COUNT) - (1 << GUARANTEE_SOME_VOTER);
 
 /* The next three functions leave out GUARANTEES_OF_REQUESTS. */
 guarantee_set guarantees_in_force(const struct cluster *c);

@@ -12,7 +12,8 @@ bool machine_is_snapshot_due(const struct cluster *c, node_id id, uint64_t last_
 }
 
 uint32_t machine_schedule_snapshot(struct cluster *c, node_id id) {
-    enum { SNAPSHOT_US_MAX = 100 * 1000 }; /* Many commands come while a snapshot is written. */
+    constexpr int SNAPSHOT_US_MAX =
+        100 * 1000; /* Many commands come while a snapshot is written. */
     uint32_t write_us = choice_take(c->choices, CHOICE_SNAPSHOT_TIME, id, SNAPSHOT_US_MAX);
     c->processes[id].is_compacting = true;
     schedule_event(c, id, EVENT_COMPACT, write_us);

@@ -42,7 +42,7 @@ static uint32_t take_slot(struct network *n) {
 
 /* False: the large packets in flight take too much memory, and the slot is free again. */
 static bool __attribute__((cold)) take_large(struct network *n, uint32_t slot, uint32_t size) {
-    enum { LARGE_SIZE_MAX = 256 << 20 };
+    constexpr int LARGE_SIZE_MAX = 256 << 20;
     if (n->large_size + size <= LARGE_SIZE_MAX) {
         n->large_bytes[slot] = shortage_realloc(nullptr, size, "store a packet");
         n->large_size += size;

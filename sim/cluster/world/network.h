@@ -7,7 +7,8 @@
 #include "base/common/wire/wire_log.h"
 #include "raftsim/node.h"
 
-enum { NETWORK_PACKETS_MAX = 2048 }; /* In flight and held back; further packets are dropped. */
+constexpr int NETWORK_PACKETS_MAX =
+    2048; /* In flight and held back; further packets are dropped. */
 
 /* Why the adversary keeps a packet in flight (held_packets.h, split_crash.h). */
 enum withheld { WITHHELD_NO, WITHHELD_LATE, WITHHELD_OUTLIVING, WITHHELD_RETRY, WITHHELD_REPEATED };
@@ -50,7 +51,7 @@ void packet_keep(const struct packet *p, struct kept_packet *out);
 
 /* Packets of up to so many bytes, as all of raft/ are, lie close together. With room for the longest one,
  * each would touch a page of memory of its own. */
-enum { NETWORK_SHORT_MAX = 448 };
+constexpr int NETWORK_SHORT_MAX = 448;
 
 struct latency_range {
     uint32_t min_us, max_us;

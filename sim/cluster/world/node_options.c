@@ -12,7 +12,7 @@ static uint64_t node_seed(const struct cluster *c, node_id id) {
 
 struct node_config node_options(const struct cluster *c, node_id id) {
     const struct cluster_config *config = &c->config;
-    enum { PATIENCE_MAX = 255 };
+    constexpr int PATIENCE_MAX = 255;
     uint32_t patience = config->election_us_min / config->heartbeat_us;
     if (patience == 0) patience = 1;
     uint32_t changed = c->processes[id].changed;
@@ -38,7 +38,7 @@ struct node_config node_options(const struct cluster *c, node_id id) {
 
 /* A server takes a snapshot at half of its log at the latest, because a full log accepts no commands. */
 uint32_t node_options_compact_after(const struct cluster *c, node_id id) {
-    enum { LATE_MAX = 128 };
+    constexpr int LATE_MAX = 128;
     uint32_t half = c->impl->log_max / 2, threshold = c->config.compact_after;
     if ((c->config.compact_late >> id % 8 & 1) && threshold < LATE_MAX) threshold = LATE_MAX;
     return threshold < half ? threshold : half;

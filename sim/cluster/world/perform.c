@@ -140,7 +140,7 @@ static enum action_status silence(struct cluster *c, const struct action *a) {
 /* Like a service manager, the operator kills a node that takes too long. That is only a warning, because
  * the node may be waiting for a disk or a peer. The time allows for a leadership transfer. */
 static enum action_status shut_down(struct cluster *c, node_id id) {
-    enum { GRACE_ELECTIONS = 4 };
+    constexpr int GRACE_ELECTIONS = 4;
     struct process *p = &c->processes[id];
     if (!(p->capabilities & HOST_SHUTDOWNS)) return ACTION_UNSUPPORTED;
     if (p->shutdown == SHUTDOWN_BEGUN) return ACTION_SHUTTING_DOWN;
@@ -262,7 +262,7 @@ static enum action_status resume(struct cluster *c, node_id id) {
 
 /* All clocks move together, each at its own rate, so no lease is broken. */
 static enum action_status suspend(struct cluster *c, uint64_t time_us) {
-    enum { PER_MILLE = 1000 };
+    constexpr int PER_MILLE = 1000;
     FOR_EACH_NODE (id, cluster_ids(c)) {
         struct process *p = &c->processes[id];
         const int32_t slowness = c->clocks[id].slowness;
@@ -430,11 +430,11 @@ static void report_all(const struct cluster *c, const struct action *a, uint32_t
     for (uint32_t i = 0; i < count; i++)
         report(c, &(struct performed){
                       .action = &planned[i], .facts = facts, .is_early = i + 1 < count});
-    report(c,
-           &(struct performed){.action = a,
-                               .packet = is_about_packet(a->type) ? &c->action.packet.packet : nullptr,
-                               .facts = facts,
-                               .fact_count = c->record.fact_count - fact_from});
+    report(c, &(struct performed){.action = a,
+                                  .packet =
+                                      is_about_packet(a->type) ? &c->action.packet.packet : nullptr,
+                                  .facts = facts,
+                                  .fact_count = c->record.fact_count - fact_from});
     for (uint32_t i = 0; i < c->action.side_count; i++) {
         const struct packet *packet =
             is_about_packet(c->action.sides[i].type) ? &c->action.side_packets[i].packet : nullptr;

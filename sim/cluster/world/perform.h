@@ -16,7 +16,7 @@ enum action_status action_perform(struct cluster *c, const struct action *action
 
 /* Lists the actions that plan the crash within the current step: its tears, and then the crash.
  * Returns 0 if there is no such crash. REQUIRES: the cluster has an observer. */
-enum { ACTION_PLANNED_CRASH_MAX = FILES_TEARS_MAX + 1 };
+constexpr int ACTION_PLANNED_CRASH_MAX = FILES_TEARS_MAX + 1;
 uint32_t action_planned_crash(const struct cluster *c, struct action out[ACTION_PLANNED_CRASH_MAX]);
 
 #endif

@@ -17,7 +17,7 @@ struct open_request {
 };
 
 /* While the list is full, further requests are not followed, so one that is never ended stays. */
-enum { OPEN_REQUESTS_MAX = 64 };
+constexpr int OPEN_REQUESTS_MAX = 64;
 
 struct open_requests {
     uint32_t start_count; /* The incarnation to which they belong. */

@@ -6,7 +6,7 @@
 
 #include "base/common/hash.h"
 
-enum { PER_MILLE = 1000 };
+constexpr int PER_MILLE = 1000;
 
 void schedule_item(struct cluster *c, node_id id, enum event_type type, uint32_t item,
                    uint64_t delay_us) {

@@ -80,7 +80,7 @@ struct fact {
     } u;
 };
 
-enum { RECORD_FACTS_MAX = 2 * NETWORK_PACKETS_MAX + 2 * NODE_LOG_MAX };
+constexpr int RECORD_FACTS_MAX = 2 * NETWORK_PACKETS_MAX + 2 * NODE_LOG_MAX;
 
 struct step_record {
     node_id node; /* The node that the step is about; 0: none, or all nodes start. */

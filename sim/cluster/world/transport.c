@@ -175,7 +175,7 @@ static void read_steps(struct cluster *c, const struct packet *p) {
 /* Holds the packet back. The limit keeps a node whose disk hangs from filling the network with
  * packets that wait. */
 static void hold(struct cluster *c, node_id id, uint32_t slot, uint64_t after) {
-    enum { HELD_MAX = 64 };
+    constexpr int HELD_MAX = 64;
     if (c->processes[id].hung_us > c->clock_us && c->network.held_count[id] >= HELD_MAX) {
         cluster_cover(c, COVERAGE_LOSS);
         network_free(&c->network, slot);

@@ -40,7 +40,7 @@ static void cite(struct kv_verdict *v, kv_id id) {
 }
 
 /* Only the first fault of a reply is kept. The first operation is the blamed one. */
-enum { CITED_MAX = 4 };
+constexpr int CITED_MAX = 4;
 static void fail(const struct reply *r, enum message_id message, const kv_id ids[CITED_MAX]) {
     struct kv_verdict *v = &r->k->verdict;
     if (v->count > 0) return;
@@ -153,7 +153,7 @@ static bool may_reach_window(struct register_call *call, uint64_t window, uint64
 }
 
 static enum register_verdict search_order(const struct reply *r, bool has_revisions) {
-    enum { WINDOW_CALLS = REGISTER_CALLS_MAX - 32 };
+    constexpr int WINDOW_CALLS = REGISTER_CALLS_MAX - 32;
     if (r->k->search == nullptr) r->k->search = calloc(1, sizeof *r->k->search);
     if (r->k->search == nullptr) shortage_exit("check the history of a key");
     struct register_search *s = r->k->search;

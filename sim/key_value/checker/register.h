@@ -7,7 +7,8 @@
 
 #include "register_model.h"
 
-enum { REGISTER_CALLS_MAX = 256, REGISTER_STATES_MAX = 1 << 17 };
+constexpr int REGISTER_CALLS_MAX = 256;
+constexpr int REGISTER_STATES_MAX = 1 << 17;
 
 struct register_state {
     uint64_t done[REGISTER_CALLS_MAX / 64]; /* Bit i: call i has taken effect. */

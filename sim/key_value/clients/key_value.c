@@ -21,7 +21,7 @@ static bool is_key_value_done(const struct cluster *c, uint32_t number) {
 
 /* The puts of the liveness phase become rarer while they fail, so that they do not overload a stalled store. */
 static bool must_back_off(struct cluster *c) {
-    enum { SHARE = 8 };
+    constexpr int SHARE = 8;
     struct kv_clients *kv = c->kv;
     if (!c->is_liveness_phase) return false;
     if (kv->failing_since_us == 0) kv->failing_since_us = c->clock_us;
@@ -35,7 +35,7 @@ static bool must_back_off(struct cluster *c) {
 /* Slow final reads are accompanied by a few puts, because a new leader
  * may need an entry of its term (5.4.2, D 6.4). */
 static bool next_key_value_request(struct cluster *c, uint32_t number, bool may_ask) {
-    enum { PATIENCES = 3 };
+    constexpr int PATIENCES = 3;
     if (kv_maintenance_is_running(c)) return kv_maintenance_next(c);
     if (kv_operator_next(c)) return true;
     if (!may_ask || is_key_value_done(c, number)) return false;

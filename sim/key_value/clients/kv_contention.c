@@ -15,7 +15,8 @@ static uint32_t choose(struct cluster *c, enum choice_label label, uint32_t boun
 
 /* Clients wait for a node that is slower than they are, but not for requests that it may have dropped. */
 static bool is_overloaded(const struct cluster *c, node_id id) {
-    enum { PENDING_MAX = 8, RECENT_OPERATIONS = 128 };
+    constexpr int PENDING_MAX = 8;
+    constexpr int RECENT_OPERATIONS = 128;
     const struct kv_history *h = &c->kv_history;
     uint32_t pending = 0;
     for (kv_id i = h->last; i > 0 && i + RECENT_OPERATIONS > h->last; i--) {
@@ -38,7 +39,9 @@ static bool send_contending(struct cluster *c, node_id id, struct kv_request r) 
 
 /* A key that is left alone keeps its value, so the final reads also show the loss of an old write. */
 static uint32_t use_key(struct cluster *c, uint32_t *key, bool is_hot) {
-    enum { REQUESTS_MAX = 128, SERVED_MAX = 24, HOT_WRITES = 256 };
+    constexpr int REQUESTS_MAX = 128;
+    constexpr int SERVED_MAX = 24;
+    constexpr int HOT_WRITES = 256;
     const struct kv_history *h = &c->kv_history;
     uint32_t count = 0, served = 0, written = 0;
     FOR_EACH_OF_KEY (id, h, *key) {
@@ -79,13 +82,15 @@ const char *kv_contention_call_name(const struct cluster *c, uint32_t number) {
     const char *name = node_kv_call(c->impl, number);
     if (name == nullptr || !node_has_call(c->impl, name)) return nullptr;
     const struct host_option *option = declared_option_find(c->impl, name);
-    return option == nullptr || declared_option_value(option, &c->config.options) != 0 ? name : nullptr;
+    return option == nullptr || declared_option_value(option, &c->config.options) != 0 ? name
+                                                                                       : nullptr;
 }
 
 static bool chooses_call(struct cluster *c, node_id id) {
     const uint32_t chosen = choose(c, CHOICE_KV_CALL, node_facts(c->impl)->kv_call_count + 1);
     const char *name = chosen != 0 ? kv_contention_call_name(c, chosen - 1) : nullptr;
-    if (name == nullptr || !send_contending(c, id, (struct kv_request){.type = KV_CALL, .name = name}))
+    if (name == nullptr ||
+        !send_contending(c, id, (struct kv_request){.type = KV_CALL, .name = name}))
         return false;
     if (strcmp(name, KV_CHECKSUM) == 0 && kv_checksums_exist(c))
         kv_checksums_begin(c, cluster_voters(c) & ~node_bit(id));
@@ -131,7 +136,7 @@ static const struct kv_operation *contending_watch(const struct cluster *c,
 /* A watch that has failed at once may have asked for a compacted revision. Its successors ask for the next
  * ones, so that one of them begins exactly where the store's history does. */
 static bool resume_watch(struct cluster *c, struct kv_watcher *w, node_id id) {
-    enum { FAILURES_MAX = 6 };
+    constexpr int FAILURES_MAX = 6;
     const struct kv_history *h = &c->kv_history;
     const bool has_failed = kv_names(h, w->watch).last_report == 0;
     uint64_t next = kv_history_next_revision(h, w->watch);
@@ -167,7 +172,8 @@ enum kind { PUT, GET, DELETE, SWAP, OLD_SWAP, CREATE, LOCAL, WATCH, KIND_COUNT }
 
 /* A put hides whatever was wrong with the value before it, so some keys get almost none. */
 static enum kind choose_kind(struct cluster *c, uint32_t key) {
-    enum { MIXES = 3, TOTAL = 20 };
+    constexpr int MIXES = 3;
+    constexpr int TOTAL = 20;
     static const uint8_t weights[MIXES][KIND_COUNT] = {
         {[PUT] = 8, [GET] = 7, [DELETE] = 1, [SWAP] = 1, [LOCAL] = 1, [WATCH] = 2},
         {[PUT] = 1, [GET] = 5, [SWAP] = 8, [OLD_SWAP] = 2, [CREATE] = 1, [LOCAL] = 1, [WATCH] = 2},
@@ -198,7 +204,7 @@ static void ask_awaited_voter(struct cluster *c) {
 
 /* A stall of the server would leave so many writes open that the clients must give up their key. */
 static bool has_pending_writes(const struct kv_history *h, uint32_t key) {
-    enum { PENDING_MAX = 2 };
+    constexpr int PENDING_MAX = 2;
     uint32_t count = 0;
     FOR_EACH_OF_KEY (id, h, key)
         count += kv_at(h, id)->result == KV_PENDING && kv_is_write(kv_at(h, id)->type);

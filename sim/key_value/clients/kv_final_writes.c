@@ -21,7 +21,7 @@ static bool has_had_trouble(const struct kv_history *h, uint32_t key) {
 /* A key is most likely to be stuck if a fault has interrupted a write. So the newest such keys are written, and
  * the first key of the run. Returns 0 if none is left. */
 static uint32_t next_old_key(const struct cluster *c, struct kv_final_writes *w) {
-    enum { KEYS_MAX = 8 };
+    constexpr int KEYS_MAX = 8;
     uint32_t key = w->item - 1;
     if (++w->key_count > KEYS_MAX) return key > 0;
     while (key > 1 && !has_had_trouble(&c->kv_history, key)) key--;
@@ -157,7 +157,7 @@ static bool has_any_attempt_passed(const struct cluster *c, const struct kv_fina
 /* A client may have an operation that succeeds only once, or only in some states. So one that keeps
  * failing at all nodes causes only a warning. These attempts end by themselves, and are therefore no stall. */
 static void hear_failed_call(struct cluster *c, struct kv_final_writes *w) {
-    enum { PATIENCE_ELECTIONS = 16 };
+    constexpr int PATIENCE_ELECTIONS = 16;
     const struct kv_operation *o = kv_at(&c->kv_history, w->lane.request);
     const uint64_t begun_us = kv_at(&c->kv_history, w->last_before + 1)->begun.at_us;
     c->kv->audit.has_advanced = true;
@@ -191,7 +191,7 @@ static void hear_final(struct cluster *c, struct kv_final_writes *w) {
 
 /* A store that writes by itself may never have one index everywhere. A campaign warns if no comparison succeeds. */
 static bool compare_replicas(struct cluster *c, struct kv_final_writes *w) {
-    enum { ROUNDS_MAX = 8 };
+    constexpr int ROUNDS_MAX = 8;
     const node_set nodes = c->live_quorum & cluster_voters(c);
     if (w->attempts > 0) {
         if (kv_checksums_next(c)) return true;
@@ -200,7 +200,8 @@ static bool compare_replicas(struct cluster *c, struct kv_final_writes *w) {
         if (is_compared || w->attempts == ROUNDS_MAX || !kv_checksums_exist(c)) {
             if (kv_checksums_exist(c))
                 result_counts_note(&c->results, "comparison of checksums",
-                                   is_compared ? nullptr : "the nodes have returned no common index");
+                                   is_compared ? nullptr
+                                               : "the nodes have returned no common index");
             finish_final_writes(c, w);
             return false;
         }

@@ -5,7 +5,8 @@
 #include "cluster/world/cluster.h"
 #include "key_value/requests/kv_state.h"
 
-enum { KV_LANE_ELECTIONS = 6 }; /* The timeout of a request, in the longest election timeouts. */
+constexpr int KV_LANE_ELECTIONS =
+    6; /* The timeout of a request, in the longest election timeouts. */
 
 /* Returns false if the request cannot be sent now. The lane waits for no watch and no cancellation. */
 bool kv_lane_send(struct cluster *c, struct kv_lane *lane, node_id id, struct kv_request r);

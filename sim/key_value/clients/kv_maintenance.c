@@ -23,7 +23,7 @@ bool kv_maintenance_is_running(const struct cluster *c) {
 
 /* Nothing says when a compaction in the background is durable, so the restart waits for some time. */
 static void end_turn(struct cluster *c, struct kv_maintenance *m) {
-    enum { WAIT_ELECTIONS = 2 };
+    constexpr int WAIT_ELECTIONS = 2;
     if (node_has(c->impl, HOST_SNAPSHOTS))
         action_perform(c, &(struct action){.type = ACTION_SNAPSHOT, .node = m->node});
     m->asked |= node_bit(m->node++);

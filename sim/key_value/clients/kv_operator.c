@@ -25,7 +25,7 @@ static bool ask_operator(struct cluster *c, const char *name, node_id member,
         c->clock_us < last->ended.at_us + c->config.election_us_max / cluster_count(c))
         return false;
     node_id id = (node_id)(last != nullptr ? last->node % cluster_count(c) + 1
-                                        : leader_presumed(c, cluster_ids(c)));
+                                           : leader_presumed(c, cluster_ids(c)));
     if (id == 0) id = 1;
     kv_lane_find_listener(c, &id);
     return kv_lane_send(c, &(struct kv_lane){0}, id,
@@ -49,7 +49,7 @@ static bool wipe_member(struct cluster *c, node_id id) {
  * first join has ended, or has taken an election timeout. A leave with an unknown result may undo a join at any time. */
 static bool add_member(struct cluster *c, const struct kv_replacement *r,
                        const struct kv_operation *last) {
-    enum { REPEAT_ELECTIONS = 16 };
+    static constexpr int REPEAT_ELECTIONS = 16;
     if (last == nullptr) return ask_operator(c, KV_JOIN, r->node, nullptr);
     const bool is_pending = last->result == KV_PENDING;
     if (node_set_has(c->gone, r->node) && (!is_pending || has_lasted(c, last->begun.at_us, 1)))

@@ -48,7 +48,7 @@ static struct kv_stall find_in_final_writes(const struct cluster *c) {
 
 /* If the puts fail too, the change of the members is not to blame. */
 static bool awaits_only_replacement(const struct cluster *c) {
-    enum { RECENT_ELECTIONS = 16 };
+    constexpr int RECENT_ELECTIONS = 16;
     if (!replacement_is_between_members(c->kv->replacement.step) || c->kv->last_write == 0)
         return false;
     return c->clock_us < kv_at(&c->kv_history, c->kv->last_write)->ended.at_us +

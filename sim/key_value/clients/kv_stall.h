@@ -16,7 +16,7 @@ enum kv_wait {
     KV_WAITS_FOR_ANSWER /* One node leaves its puts unanswered. */
 };
 
-enum { KV_STALL_CITED = 3 };
+constexpr int KV_STALL_CITED = 3;
 struct kv_stall {
     enum kv_wait wait;
     node_id node;                /* The member that they wait for; 0: any would do. */

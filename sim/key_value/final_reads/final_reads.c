@@ -14,7 +14,8 @@
 #include "key_value/rules/miss.h"
 
 /* A server may need a dozen timeouts to restart and to connect. The limit of events ends a storm. */
-enum { ROUNDS_MAX = 40, NODE_EVENTS_MAX = 20000 };
+constexpr int ROUNDS_MAX = 40;
+constexpr int NODE_EVENTS_MAX = 20000;
 
 struct final_reader {
     struct cluster *c;
@@ -53,7 +54,7 @@ static void send(struct final_reader *r, node_id id, struct kv_request request) 
 /* A scenario in manual mode has the actions of its seed, but neither its queue nor its latencies. The reads
  * select the variant, and so must depend on neither. All pending events therefore get new, fixed times. */
 static void reschedule(struct cluster *c) {
-    enum { DELAYS_PER_TIMEOUT = 150 };
+    constexpr int DELAYS_PER_TIMEOUT = 150;
     struct cluster_config *config = &c->config;
     config->latency_us_min = config->latency_us_max = config->sync_us_min = config->sync_us_max =
         config->election_us_min / DELAYS_PER_TIMEOUT;
@@ -147,7 +148,7 @@ static uint64_t find_tied_index(const struct cluster *c, const struct violation 
 }
 
 static void break_tie(struct final_reader *r, uint64_t index, _Atomic uint64_t *heartbeat) {
-    enum { CHECKSUM_ROUNDS_MAX = 3 };
+    constexpr int CHECKSUM_ROUNDS_MAX = 3;
     const bool has_faults = !r->c->is_liveness_phase;
     if (has_faults || r->c->is_manual) reschedule(r->c);
     if (has_faults) end_faults(r);

@@ -6,7 +6,7 @@
 #include "base/common/sparse_array.h"
 #include "kv_operation.h"
 
-enum { KV_OPERATIONS_MAX = 500 * 1000 };
+constexpr int KV_OPERATIONS_MAX = 500 * 1000;
 
 /* The operations of the key, the value and the watch that have one number. */
 struct kv_names {

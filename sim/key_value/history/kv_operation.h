@@ -59,7 +59,8 @@ struct kv_moment {
     uint64_t tick, step, at_us;
 };
 
-enum { KV_NOTE_SIZE = 120, KV_NAME_SIZE = 40 };
+constexpr int KV_NOTE_SIZE = 120;
+constexpr int KV_NAME_SIZE = 40;
 
 struct kv_operation {
     enum kv_type type;

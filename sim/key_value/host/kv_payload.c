@@ -6,7 +6,7 @@
 #include "base/common/hash.h"
 #include "base/common/text.h"
 
-enum { NAME_SIZE = 12 };
+constexpr int NAME_SIZE = 12;
 
 /* Most values are only a name, which keeps logs readable. One in four is longer. */
 static size_t padded_size(const struct payload_sizes *sizes, uint32_t value, size_t name_size) {
@@ -66,7 +66,7 @@ static size_t read_name(char letter, const char *bytes, size_t size, uint32_t *n
 }
 
 static uint32_t describe_garbage(const char *bytes, size_t size, char note[KV_NOTE_SIZE]) {
-    enum { SHOWN_MAX = 24 };
+    constexpr int SHOWN_MAX = 24;
     struct text t = text_begin(note, KV_NOTE_SIZE);
     text_add(&t, "\"");
     size_t at = 0;

@@ -94,7 +94,7 @@ void kv_requests_crash(struct cluster *c, node_id id) {
 
 /* A follower need not serve any request, and then nothing shows when it has the first write. */
 void kv_requests_limit_setup(struct cluster *c) {
-    enum { ELECTIONS = 4 };
+    constexpr int ELECTIONS = 4;
     if (c->kv->first_write == 0) return;
     const uint64_t written_us = kv_at(&c->kv_history, c->kv->first_write)->ended.at_us;
     if (c->clock_us >= written_us + (uint64_t)ELECTIONS * c->config.election_us_max)

@@ -6,7 +6,7 @@
 #include "cluster/world/cluster.h"
 
 /* The limit of open writes keeps the check of a key cheap. */
-enum { KV_OPEN_WRITES_MAX = 8 };
+constexpr int KV_OPEN_WRITES_MAX = 8;
 
 void kv_requests_clear(struct cluster *c);
 /* Adds the request to the history as its last operation, unless the result says why it cannot be sent. */

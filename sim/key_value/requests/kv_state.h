@@ -5,7 +5,9 @@
 #include "key_value/history/kv_history.h"
 #include "raftsim/node.h"
 
-enum { KV_KEYS = 3, KV_WATCHERS = 3 }; /* They are in use at one time. */
+/* They are in use at one time. */
+constexpr int KV_KEYS = 3;
+constexpr int KV_WATCHERS = 3;
 
 /* kv_contention.c */
 struct kv_contention {

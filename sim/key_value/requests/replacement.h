@@ -13,7 +13,7 @@
 #include "kv_state.h"
 
 /* The other nodes are then a majority, whether or not the node is a member. */
-enum { REPLACEMENT_NODES_MIN = 3 };
+constexpr int REPLACEMENT_NODES_MIN = 3;
 
 /* Returns why this leave or join cannot be sent now. Otherwise it is the next operation of the history. */
 enum action_status replacement_begin_request(struct cluster *c, const struct kv_request *r);

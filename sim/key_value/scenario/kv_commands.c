@@ -130,7 +130,7 @@ static node_id find_lacking(const struct player *p, const struct statement *s,
 
 /* Returns false if the node cannot be asked, or was asked too recently. This poll began after `steps`. */
 static bool ask(struct player *p, node_id id, uint32_t key, uint64_t steps) {
-    enum { POLLS_PER_HEARTBEAT = 4 };
+    constexpr int POLLS_PER_HEARTBEAT = 4;
     const struct cluster *c = p->simulator->cluster;
     const struct kv_operation *get = last_local_get(c, id, key);
     const bool is_pending = get != nullptr && get->result == KV_PENDING;
@@ -228,7 +228,8 @@ bool kv_commands_has_subject(const struct player *p, const struct statement *s) 
     if (!s->is_negated || !kv_statement_needs_copies(s)) return true;
     const struct kv_operation *write = nullptr;
     const node_id id = find_lacking(p, s, &write);
-    return id == 0 || (write != nullptr && has_recent_answer(p->simulator->cluster, id, write->key));
+    return id == 0 ||
+           (write != nullptr && has_recent_answer(p->simulator->cluster, id, write->key));
 }
 
 static bool have_copies(const struct player *p, const struct statement *s, struct text *is) {

@@ -6,7 +6,7 @@
 #include "kernel.h"
 
 /* The real host's timer that wakes sleeping threads. The node's timer n is the real timer n + 1. */
-enum { PROXY_WAKE_TIMER = 0 };
+constexpr int PROXY_WAKE_TIMER = 0;
 
 /* Makes a proxy of `host` the kernel_host of the current process. Until proxy_end_start(), a sync
  * blocks the whole node, because a probe gets no later event. */

@@ -4,6 +4,7 @@
 
 #define IDENTITY_HOST "raftsim"
 
-enum { IDENTITY_USER = 1000 }; /* And group. It is not root, for whom programs do extra work. */
+constexpr int IDENTITY_USER =
+    1000; /* And group. It is not root, for whom programs do extra work. */
 
 #endif

@@ -43,7 +43,7 @@ REPLACES ssize_t getrandom(void *bytes, size_t size, unsigned flags) {
 }
 
 REPLACES int getentropy(void *bytes, size_t size) {
-    enum { ENTROPY_MAX = 256 };
+    constexpr int ENTROPY_MAX = 256;
     if (size > ENTROPY_MAX) {
         errno = EIO;
         return -1;

@@ -35,7 +35,8 @@
 #define TARGET(i) ((__CONST_SOCKADDR_ARG){P(i)})
 
 /* A library has only default actions and an empty mask, which the types of Linux show as zeros. */
-enum { SIGNAL_ACTION_SIZE = 32, SIGNAL_MASK_SIZE = 8 };
+constexpr int SIGNAL_ACTION_SIZE = 32;
+constexpr int SIGNAL_MASK_SIZE = 8;
 
 static long report_no_signal_stack(stack_t *out) {
     if (out != nullptr) *out = (stack_t){.ss_flags = SS_DISABLE};
@@ -72,7 +73,8 @@ const char *system_call_name(long number) {
 long system_call_refuse(long number) {
     char name[40];
     snprintf(name, sizeof name, "system call %ld", number);
-    kernel_unsupported(system_call_name(number) != nullptr ? system_call_name(number) : name, nullptr);
+    kernel_unsupported(system_call_name(number) != nullptr ? system_call_name(number) : name,
+                       nullptr);
 }
 
 /* Every function that a row calls must be one that the kernel replaces. That of the C library would make the same

@@ -12,7 +12,10 @@
 #undef SYS_io_uring_setup
 #undef SYS_openat2
 #undef SYS_faccessat2
-enum { SYS_io_uring_setup = 425, SYS_openat2 = 437, SYS_faccessat2 = 439, SYS_epoll_pwait2 = 441 };
+constexpr int SYS_io_uring_setup = 425;
+constexpr int SYS_openat2 = 437;
+constexpr int SYS_faccessat2 = 439;
+constexpr int SYS_epoll_pwait2 = 441;
 #endif
 
 /* Both architectures are little-endian, so each member reads the low bytes of the register. */

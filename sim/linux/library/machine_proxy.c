@@ -77,7 +77,9 @@ static int stat_file(struct host *host, int file, struct host_stat *out) {
 /* The sync of a background thread takes time. Otherwise a compaction would always end within the call
  * that starts it, and never overlap with a later command. */
 static void wait_for_disk(void) {
-    enum { FAST_US = 1000, SLOW_US_MAX = 50 * 1000, SLOW_ODDS = 4 };
+    constexpr int FAST_US = 1000;
+    constexpr int SLOW_US_MAX = 50 * 1000;
+    constexpr int SLOW_ODDS = 4;
     if (scheduler_current->id == caller_id) {
         scheduler_preemption_point();
         return;
@@ -177,7 +179,7 @@ void machine_proxy_start(const struct machine_environment *environment,
  * node that acts, so they may go back, and they leap by weeks. A thread with a fixed period would take
  * for ever to catch up with that, so the monotonic clock moves forward by at most a second. */
 void machine_proxy_begin_call(const struct machine_environment *environment) {
-    enum { STEP_US_MAX = 1000 * 1000 };
+    constexpr int STEP_US_MAX = 1000 * 1000;
     if (environment->monotonic_us > last_monotonic_us) {
         const uint64_t step_us = environment->monotonic_us - last_monotonic_us;
         proxy.now_us += step_us < STEP_US_MAX ? step_us : STEP_US_MAX;

@@ -31,7 +31,8 @@ static int wait_until(pthread_cond_t *condition, pthread_mutex_t *mutex, uint64_
     if (is_held && !clocks_has_passed(deadline_us) && scheduler_wakes_spuriously()) return 0;
     const int error = pthread_mutex_unlock(mutex);
     if (error != 0) return error;
-    const bool is_woken = clocks_wait((struct wait){WAIT_CONDITION, condition, deadline_us, nullptr});
+    const bool is_woken =
+        clocks_wait((struct wait){WAIT_CONDITION, condition, deadline_us, nullptr});
     pthread_mutex_lock(mutex);
     return is_woken ? 0 : ETIMEDOUT;
 }
@@ -135,7 +136,7 @@ REPLACES int pthread_barrier_wait(pthread_barrier_t *barrier) {
 
 /* ---- pthread_once(), whose word is 0, the id of the thread in the function, or ONCE_DONE ---- */
 
-enum { ONCE_DONE = -1 };
+constexpr int ONCE_DONE = -1;
 
 /* After an exception, another thread must try again. */
 static void end_attempt(pthread_once_t *const *once) {

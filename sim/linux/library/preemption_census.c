@@ -31,7 +31,8 @@ void census_note(uint64_t switches, uint64_t locks) {
 }
 
 bool census_lacks_points(void) {
-    enum { SWITCHES_MIN = 64, SWITCHES_PER_LOCK = 50 };
+    constexpr int SWITCHES_MIN = 64;
+    constexpr int SWITCHES_PER_LOCK = 50;
     return !coverage_counts_blocks && totals != nullptr && totals->switches >= SWITCHES_MIN &&
            totals->locks * SWITCHES_PER_LOCK < totals->switches;
 }

@@ -14,7 +14,8 @@
 #include "thread_stacks.h"
 #include "thread_storage.h"
 
-enum { SEGMENTS_MAX = 4 * RUNTIME_OBJECTS_MAX, WARNING_SIZE = 400 };
+constexpr int SEGMENTS_MAX = 4 * RUNTIME_OBJECTS_MAX;
+constexpr int WARNING_SIZE = 400;
 
 /* Some globals, and their values before the constructors. */
 struct span {
@@ -44,7 +45,7 @@ __attribute__((constructor)) static void begin_record(void) {
 
 /* Pages of zeros are not copied, because a library may have large arrays that it hardly uses. */
 static void keep_segment(char *at, size_t size) {
-    enum { PAGE = 4096 };
+    constexpr int PAGE = 4096;
     static const char zeros[PAGE];
     if (size == 0) return;
     if (record->segment_count == SEGMENTS_MAX)

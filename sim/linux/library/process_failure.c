@@ -14,7 +14,10 @@
 #include "simulated_process.h"
 #include "thread_stacks.h"
 
-enum { KIND_SIZE = 200, MESSAGE_SIZE = 2000, TEXT_SIZE = 16000, ERROR_OUTPUT_SIZE = 400 };
+constexpr int KIND_SIZE = 200;
+constexpr int MESSAGE_SIZE = 2000;
+constexpr int TEXT_SIZE = 16000;
+constexpr int ERROR_OUTPUT_SIZE = 400;
 
 /* These belong to no process, so that they cost nothing in a swap. */
 static struct report {
@@ -113,7 +116,8 @@ bool failure_interrupts_thread(const void *context) {
 /* Only CPU time reveals a loop that calls nothing. The kind has no site, because the place at which
  * the loop is interrupted varies. Shrinking repeats a loop many times, so later ones get less time. */
 static void on_tick(const void *context) {
-    enum { FIRST_MS = 2000, LATER_MS = 100 };
+    constexpr int FIRST_MS = 2000;
+    static constexpr int LATER_MS = 100;
     const uint32_t ticks_max = (report->has_seen_loop ? LATER_MS : FIRST_MS) / THREADED_TICK_MS;
     if (report->progress != scheduler_progress()) report->ticks = 0;
     report->progress = scheduler_progress();
@@ -166,7 +170,7 @@ static bool has_written_errors(void) {
 }
 
 void failure_note_error_output(const void *bytes, size_t size) {
-    enum { KEPT_MAX = ERROR_OUTPUT_SIZE - 1 };
+    constexpr int KEPT_MAX = ERROR_OUTPUT_SIZE - 1;
     failure_prepare();
     char *kept = report->error_output;
     const size_t added = size < KEPT_MAX ? size : KEPT_MAX;
@@ -202,7 +206,7 @@ REPLACES_ALSO(exit, _Exit);
 REPLACES_ALSO(exit, quick_exit);
 
 [[noreturn]] REPLACES void __assert_fail(const char *expression, const char *file, unsigned line,
-                                      const char *function) {
+                                         const char *function) {
     char kind[KIND_SIZE / 2], message[400];
     (void)function;
     snprintf(kind, sizeof kind, "assert(%s)", expression);

@@ -16,7 +16,10 @@
 #include "process_image.h"
 
 /* Classes are 16 bytes apart up to SMALL_MAX. Above it there are four for each power of two. */
-enum { ALIGNMENT = 16, SMALL_MAX = 1024, SMALL_CLASSES = SMALL_MAX / ALIGNMENT + 1, CLASSES = 148 };
+constexpr int ALIGNMENT = 16;
+constexpr int SMALL_MAX = 1024;
+constexpr int SMALL_CLASSES = SMALL_MAX / ALIGNMENT + 1;
+constexpr int CLASSES = 148;
 
 enum block_state { BLOCK_USED = 0x5573, BLOCK_FREE = 0x4672 };
 
@@ -42,7 +45,8 @@ const char heap_limit_message[] = "the heap exceeds raftsim's limit of 1 GiB";
 
 /* ---- the heap of the constructors ---- */
 
-enum { CONSTRUCTOR_HEAP_SIZE = 64 << 20, CONSTRUCTOR_HEAP = HEAP_COUNT };
+constexpr int CONSTRUCTOR_HEAP_SIZE = 64 << 20;
+constexpr int CONSTRUCTOR_HEAP = HEAP_COUNT;
 static const uintptr_t constructor_heap_hint = (uintptr_t)31 << 40;
 
 /* libstdc++ reserves about 72 kB for the exceptions that it throws when malloc() fails, as ours never
@@ -52,7 +56,8 @@ static struct {
 } emergency_pool;
 
 static void note_emergency_pool(void *block, size_t size) {
-    enum { POOL_MIN = 70 << 10, POOL_MAX = 74 << 10 };
+    constexpr int POOL_MIN = 70 << 10;
+    constexpr int POOL_MAX = 74 << 10;
     if (emergency_pool.block != nullptr || size < POOL_MIN || size > POOL_MAX) return;
     emergency_pool.block = block;
     emergency_pool.size = size;
@@ -121,7 +126,8 @@ static struct block_header *extend(enum heap_id id, size_t size) {
 
 static void *try_allocate(size_t wanted, bool is_zeroed) {
     if (wanted > THREADED_HEAP_SIZE) return nullptr;
-    const enum heap_id id = scheduler_is_quiet() && memory_current != nullptr ? HEAP_SIDE : HEAP_MAIN;
+    const enum heap_id id =
+        scheduler_is_quiet() && memory_current != nullptr ? HEAP_SIDE : HEAP_MAIN;
     size_t size = wanted;
     const unsigned size_class = classify(&size);
     void *block = heaps[id].free_lists[size_class];
@@ -134,10 +140,11 @@ static void *try_allocate(size_t wanted, bool is_zeroed) {
     }
     struct block_header *header = extend(id, sizeof *header + size);
     if (header == nullptr) return nullptr;
-    *header = (struct block_header){.state = BLOCK_USED,
-                                    .size_class = (uint8_t)size_class,
-                                    .heap = memory_current != nullptr ? (uint8_t)id : CONSTRUCTOR_HEAP,
-                                    .size = size};
+    *header =
+        (struct block_header){.state = BLOCK_USED,
+                              .size_class = (uint8_t)size_class,
+                              .heap = memory_current != nullptr ? (uint8_t)id : CONSTRUCTOR_HEAP,
+                              .size = size};
     heaps[id].allocated += size;
     if (memory_current == nullptr) note_emergency_pool(header + 1, wanted);
     return header + 1;
@@ -148,7 +155,7 @@ void *heap_try_allocate(size_t size) { return try_allocate(size, false); }
 /* Linux grants a huge block, such as a buffer for a torn length field, and pays only for the pages in use.
  * One such block at a time lies outside the heap. Only its start is usable, which can hold any file, so
  * that a node cannot fill the real memory. */
-enum { HUGE_USABLE = 256 << 20 };
+constexpr int HUGE_USABLE = 256 << 20;
 static struct block_header *huge;
 
 static void *allocate_huge(size_t size) {
@@ -210,7 +217,7 @@ static bool mark_free(struct block_header *header) {
 /* A use after free must not read the old value. Few objects are larger than FILLED_MAX, but many
  * buffers are. */
 REPLACES void free(void *block) {
-    enum { FILLED_MAX = 4096 };
+    constexpr int FILLED_MAX = 4096;
     if (block == nullptr) return;
     struct block_header *header = header_of(block);
     if (!mark_free(header)) return;

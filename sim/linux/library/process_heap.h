@@ -15,7 +15,7 @@ char *heap_begin_constructors(size_t *size);
 void heap_end_constructors(bool are_repeated);
 
 /* free() fills a block with this byte. On both processors, a pointer that consists of it faults. */
-enum { HEAP_FILL_BYTE = 0xdf };
+constexpr int HEAP_FILL_BYTE = 0xdf;
 static inline bool heap_is_filled(int word) {
     return (unsigned)word == HEAP_FILL_BYTE * 0x01010101U;
 }

@@ -11,7 +11,8 @@
 #include "process_memory.h"
 #include "runtime_objects.h"
 
-enum { BLOCK_SIZE = 256, RANGES_MAX = 4 * RUNTIME_OBJECTS_MAX };
+constexpr int BLOCK_SIZE = 256;
+constexpr int RANGES_MAX = 4 * RUNTIME_OBJECTS_MAX;
 
 struct ranges {
     struct range {
@@ -93,7 +94,7 @@ static void subtract(struct ranges *ranges, struct range hole) {
 
 /* The addresses of imported functions are constant, because all were bound at once. */
 static void exclude_constants(const struct runtime_object *object) {
-    enum { RESERVED_ENTRIES = 3 };
+    constexpr int RESERVED_ENTRIES = 3;
     const ElfW(Phdr) *relro = runtime_object_segment(object, PT_GNU_RELRO);
     if (relro != nullptr) image_exclude((void *)(object->base + relro->p_vaddr), relro->p_memsz);
     const void *table = runtime_object_table(object, DT_PLTGOT);
@@ -189,8 +190,7 @@ static void heat_changed_blocks(void) {
 #ifdef __x86_64__
 __attribute__((target_clones("avx2", "default")))
 #endif
-static bool
-are_zero(const struct spans *spans) {
+static bool are_zero(const struct spans *spans) {
     typedef uint64_t vector __attribute__((vector_size(BLOCK_SIZE / 8)));
     vector bits = {0};
     for (const struct span *s = spans->items; s < spans->items + spans->count; s++) {

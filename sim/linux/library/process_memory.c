@@ -13,7 +13,7 @@
 
 /* Each runtime has an area of MEMORY_SPACES spaces, after one whose first page marks it as taken. The
  * areas lie between 32 and 81 TiB, where neither Linux, Go nor AddressSanitizer puts anything. */
-enum { AREAS = 8 };
+constexpr int AREAS = 8;
 static const uintptr_t first_area = 32 * 1024 * GIB, space_size = 32 * GIB;
 static const uintptr_t stacks_offset = 2 * GIB, pages_offset = 16 * GIB;
 static uintptr_t area;
@@ -57,7 +57,8 @@ void memory_assign(struct memory_space *space, uint32_t number) {
 
 /* ---- heaps and stacks ---- */
 
-enum { HEAP_STEP = 256 << 10, HEAP_KEPT = 4 << 20 };
+constexpr int HEAP_STEP = 256 << 10;
+constexpr int HEAP_KEPT = 4 << 20;
 
 char *memory_heap(enum heap_id heap) {
     return memory_current->base + (size_t)heap * THREADED_HEAP_SIZE;
@@ -92,7 +93,7 @@ static size_t stack_slot(uint32_t index) {
 }
 
 char *memory_stack(uint32_t index) {
-    enum { PAGE_MAX = 64 << 10 };
+    constexpr int PAGE_MAX = 64 << 10;
     const size_t slot_size =
         (pages_offset - stacks_offset) / SCHEDULER_STACKS / PAGE_MAX * PAGE_MAX;
     char *stack = memory_current->base + stacks_offset + (stack_slot(index) + 1) * slot_size -
@@ -168,7 +169,7 @@ void memory_replace_pages(void *pages, size_t size) {
 
 /* An allocator discards large ranges, most of which it has never touched. */
 void memory_zero_pages(void *pages, size_t size) {
-    enum { WRITTEN_MAX = 64 << 10 };
+    constexpr int WRITTEN_MAX = 64 << 10;
     if (size <= WRITTEN_MAX) memset(pages, 0, size);
     else memory_replace_pages(pages, size);
 }

@@ -8,7 +8,7 @@
 
 #include "linux/kernel/threads/scheduler.h"
 
-enum { MEMORY_SPACES = 192 }; /* Processes that exist at the same time. */
+constexpr int MEMORY_SPACES = 192; /* Processes that exist at the same time. */
 
 /* The side heap serves the code that runs only in some repetitions of a run, such as a logger or
  * status(), which therefore does not move the other allocations. */

@@ -16,7 +16,7 @@ struct runtime_object {
     size_t tls_module; /* 0: it has no thread-local variables. */
     bool is_runtime, is_libc;
 };
-enum { RUNTIME_OBJECTS_MAX = 64 };
+constexpr int RUNTIME_OBJECTS_MAX = 64;
 extern struct runtime_object runtime_objects[RUNTIME_OBJECTS_MAX];
 extern size_t runtime_object_count;
 void runtime_objects_scan(void);                                   /* Fills them in. */

@@ -112,7 +112,8 @@ static bool skip_to_next_deadline(uint64_t limit_us) {
 }
 
 bool simulated_process_call(void (*function)(void *), void *argument) {
-    enum { SKIPPED_US_MAX = 60 * 1000 * 1000, SKIPS_MAX = 100 * 1000 };
+    constexpr int SKIPPED_US_MAX = 60 * 1000 * 1000;
+    constexpr int SKIPS_MAX = 100 * 1000;
     const uint64_t limit_us = kernel_host->now_us + SKIPPED_US_MAX;
     struct call call = {function, argument};
     struct thread *thread = failure_has_occurred() ? nullptr : scheduler_spawn(call_main, &call, 0);

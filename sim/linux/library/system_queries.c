@@ -37,7 +37,7 @@ REPLACES struct group *getgrnam(const char *name) {
     REPLACES int name##_r(key_type key, struct record *out, char *buffer, size_t size,             \
                           struct record **found) {                                                 \
         (void)buffer, (void)size;                                                                  \
-        *found = name(key) != nullptr ? memcpy(out, name(key), sizeof *out) : nullptr;                   \
+        *found = name(key) != nullptr ? memcpy(out, name(key), sizeof *out) : nullptr;             \
         return 0;                                                                                  \
     }
 DEFINE_REENTRANT(getpwuid, uid_t, passwd)
@@ -55,7 +55,7 @@ REPLACES int getlogin_r(char *out, size_t size) {
 
 /* ---- the machine ---- */
 
-enum { PROCESSORS = 2 };
+constexpr int PROCESSORS = 2;
 
 REPLACES int gethostname(char *out, size_t size) {
     const size_t needed = strlen(IDENTITY_HOST) + 1;
@@ -77,7 +77,7 @@ REPLACES long get_phys_pages(void) { return THREADED_HEAP_SIZE / getpagesize(); 
 REPLACES_ALSO(get_phys_pages, get_avphys_pages);
 
 REPLACES int getloadavg(double loads[], int count) {
-    enum { LOADS_MAX = 3 };
+    constexpr int LOADS_MAX = 3;
     if (count > LOADS_MAX) count = LOADS_MAX;
     for (int i = 0; i < count; i++) loads[i] = 0;
     return count;

@@ -10,10 +10,11 @@
 
 /* glibc's record of a thread has about 2,300 bytes, and the functions that a node may call read only
  * its start: the stack guard, the pointer guard and the thread's id. */
-enum { RECORD_COPIED = 1024, RECORD_MAX = 4096 };
+constexpr int RECORD_COPIED = 1024;
+constexpr int RECORD_MAX = 4096;
 /* The variables of the program's C library, which signal handlers use, lie within this distance of
  * those of the private one. The program's own are large, and start as zeros. */
-enum { NEIGHBOURS_SIZE = 8192 };
+constexpr int NEIGHBOURS_SIZE = 8192;
 
 static uintptr_t real; /* 0 unless copies are enabled. */
 static struct range {
@@ -91,7 +92,7 @@ static void copy(uintptr_t pointer, struct range range) {
 /* The copies are taken in the order of the stacks, so their addresses do not depend on when the
  * observer first runs. */
 uintptr_t pointer_create(uint32_t stack_index) {
-    enum { ALIGNMENT = 64 };
+    constexpr int ALIGNMENT = 64;
     if (real == 0) return 0;
     const size_t below = (real - whole.begin + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     if (copies == nullptr) copies = (char **)malloc(SCHEDULER_STACKS * sizeof *copies);

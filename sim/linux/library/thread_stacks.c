@@ -230,7 +230,7 @@ static bool waits_for_lock(const struct thread *thread) {
 }
 
 /* The likely causes of a failure come first, because a report may be abridged. */
-enum { RANKS = 3 };
+constexpr int RANKS = 3;
 static int rank_of(const struct thread *thread) {
     return thread->is_in_deadlock ? 0 : waits_for_lock(thread) ? 1 : 2;
 }

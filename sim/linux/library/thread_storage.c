@@ -28,7 +28,7 @@
 #include "thread_pointer.h"
 
 /* The numbers of modules are counted across all namespaces. */
-enum { MODULES_MAX = 256 };
+constexpr int MODULES_MAX = 256;
 
 static uint32_t module_offsets[MODULES_MAX];
 static struct {
@@ -54,7 +54,8 @@ void storage_descriptor(void);
 
 #ifdef __x86_64__
 
-enum { RELOCATION_DESCRIPTOR = R_X86_64_TLSDESC, RELOCATION_INITIAL_EXEC = R_X86_64_TPOFF64 };
+constexpr int RELOCATION_DESCRIPTOR = R_X86_64_TLSDESC;
+constexpr int RELOCATION_INITIAL_EXEC = R_X86_64_TPOFF64;
 
 __asm__(".pushsection .text\n.globl storage_descriptor\n.hidden storage_descriptor\n"
         "storage_descriptor: endbr64\n"
@@ -74,7 +75,8 @@ __attribute__((noinline)) static uintptr_t real_address(const struct descriptor 
 
 #else
 
-enum { RELOCATION_DESCRIPTOR = R_AARCH64_TLSDESC, RELOCATION_INITIAL_EXEC = R_AARCH64_TLS_TPREL };
+constexpr int RELOCATION_DESCRIPTOR = R_AARCH64_TLSDESC;
+constexpr int RELOCATION_INITIAL_EXEC = R_AARCH64_TLS_TPREL;
 
 __asm__(".pushsection .text\n.p2align 2\n.globl storage_descriptor\n.hidden storage_descriptor\n"
         "storage_descriptor: hint 34\n" /* bti c */
@@ -139,7 +141,7 @@ static void redirect_library(const struct runtime_object *object) {
 
 /* ---- initial-exec ---- */
 
-enum { SLOTS_MAX = 4096 };
+constexpr int SLOTS_MAX = 4096;
 
 /* The code adds the word `at` to the thread pointer. All simulated processes share this list. */
 static struct slot {

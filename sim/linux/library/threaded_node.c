@@ -95,7 +95,7 @@ struct event {
     size_t size; /* Of the bytes that follow the event in its thread. */
 };
 
-enum { BYTES_OFFSET = 32 }; /* As aligned as the host's own buffers. */
+constexpr int BYTES_OFFSET = 32; /* As aligned as the host's own buffers. */
 static_assert(sizeof(struct event) <= BYTES_OFFSET, "the bytes follow the event");
 
 static void *event_main(void *unused) {

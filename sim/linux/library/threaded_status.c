@@ -12,7 +12,7 @@
 #include "linux/kernel/host_proxy.h"
 #include "linux/kernel/threads/scheduler.h"
 
-enum { FUTEX_TIMEOUTS = 10 }; /* As long as a goroutine may wait for a lock. */
+constexpr int FUTEX_TIMEOUTS = 10; /* As long as a goroutine may wait for a lock. */
 
 static const struct host_impl *impl;
 static void *node;

@@ -6,7 +6,9 @@
 #include "program_clocks.h"
 #include "program_memory.h"
 
-enum { JUMP = 0xe9, JUMP_SIZE = 5, DETOUR_SIZE = 128 };
+constexpr int JUMP = 0xe9;
+constexpr int JUMP_SIZE = 5;
+constexpr int DETOUR_SIZE = 128;
 
 /* It changes only the flags, which are free at the start of a function. Its constant becomes the counter's address. */
 extern const char counter_code[], counter_after_address[], counter_end[];
@@ -22,7 +24,9 @@ __asm__(".pushsection .rodata\n"
 
 /* The size of a ModRM byte, with its SIB byte and its displacement. 0: the operand is relative to the instruction. */
 static size_t operand_size(const uint8_t *at) {
-    enum { REGISTER = 3, HAS_SIB = 4, NO_BASE = 5 };
+    constexpr int REGISTER = 3;
+    constexpr int HAS_SIB = 4;
+    constexpr int NO_BASE = 5;
     const unsigned mode = at[0] >> 6, base = at[0] & 7;
     if (mode == REGISTER) return 1;
     if (mode == 0 && base == NO_BASE) return 0;
@@ -82,7 +86,7 @@ static bool move_instruction(const uint8_t **from, uint8_t **to) {
 
 /* A program with fixed addresses begins at 4 MiB, which is too far from the vDSO for a jump. */
 static struct spare_code *map_low_page(void) {
-    enum { ADDRESS = 2 << 20 };
+    constexpr int ADDRESS = 2 << 20;
     static struct spare_code low;
     if (low.next == nullptr &&
         memory_map(ADDRESS, PAGE_BYTES, PROT_READ | PROT_WRITE | PROT_EXEC,

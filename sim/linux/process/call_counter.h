@@ -10,7 +10,7 @@
 
 #include <stdint.h>
 
-enum { CALL_COUNTER_REACH = 32 }; /* It changes at most so many bytes of the function. */
+constexpr int CALL_COUNTER_REACH = 32; /* It changes at most so many bytes of the function. */
 
 /* Returns false, and changes nothing, if the first instructions of this writable function cannot be moved. */
 bool call_counter_install(uint8_t *function);

@@ -160,7 +160,7 @@ static void add_entry(struct description *d, const struct dirent *real) {
 }
 
 static void list_descriptors(struct description *d) {
-    enum { ENTRY_SIZE = 32 };
+    constexpr int ENTRY_SIZE = 32;
     for (int descriptor = 0; descriptor < DESCRIPTOR_CHOSEN_LIMIT; descriptor++) {
         struct dirent entry = {.d_reclen = ENTRY_SIZE, .d_type = DT_UNKNOWN};
         if (description_of(descriptor) == nullptr) continue;
@@ -206,7 +206,9 @@ void mounted_provide_listing(int descriptor) {
 
 /* The copies of a client would share such a file. Seals and huge pages are not simulated. */
 long mounted_create_memory(unsigned flags) {
-    enum { NEVER_EXECUTES = 0x8, MAY_EXECUTE = 0x10 }; /* These concern only execve(). */
+    /* These concern only execve(). */
+    constexpr int NEVER_EXECUTES = 0x8;
+    constexpr int MAY_EXECUTE = 0x10;
     static ino_t count;
     if (node_link->role == LINK_CLIENT || (flags & ~(MFD_CLOEXEC | NEVER_EXECUTES | MAY_EXECUTE)))
         return -ENOSYS;
@@ -409,7 +411,7 @@ static bool is_link(const struct location *at) {
 }
 
 /* This result of stat_name() leaves a name to the disk. */
-enum { ON_DISK = 1 };
+constexpr int ON_DISK = 1;
 
 static long stat_name(int directory, const char *name, struct stat *out, int flags) {
     struct location at;

@@ -25,10 +25,10 @@
 #include "program_threads.h"
 #include "program_timers.h"
 
-enum { CALLS_MAX = 512 };
+constexpr int CALLS_MAX = 512;
 /* The kernel has none of the calls that Linux has gained from 5.1 on, such as clone3 and io_uring. Programs
  * still expect that. */
-enum { FIRST_RECENT_CALL = 424 };
+constexpr int FIRST_RECENT_CALL = 424;
 
 static bool is_absent[CALLS_MAX];
 
@@ -44,7 +44,8 @@ void program_calls_remove(const char *name) {
 
 /* ---- the process ---- */
 
-enum { US_PER_TICK = 10000, NORMAL_PRIORITY = 20 };
+constexpr int US_PER_TICK = 10000;
+constexpr int NORMAL_PRIORITY = 20;
 
 static long program_describe_machine(struct utsname *out) {
     uname(out);
@@ -104,7 +105,7 @@ static long serve(long number, const union argument a[6]) {
 
 /* The C library makes these calls in every program, and does as well without them. */
 static bool is_missed(long number) {
-    enum { CLONE3 = 435 };
+    constexpr int CLONE3 = 435;
     return number != SYS_rseq && number != CLONE3 && number != SYS_statx &&
            number != SYS_faccessat2;
 }
@@ -134,7 +135,7 @@ static void note_refusal(long number, const union argument a[6], long error) {
 /* .NET doubles a loop of getcpu() until it lasts a microsecond, and starts its next loop (program_clocks.c) at that
  * length. If these calls took no time, the second loop would compute for seconds. */
 static void charge_repeats(long number) {
-    enum { CALLS_PER_US = 16 };
+    constexpr int CALLS_PER_US = 16;
     static uint32_t repeats;
     repeats = number == SYS_getcpu ? repeats + 1 : 0;
     if (repeats > 0 && repeats % CALLS_PER_US == 0) program_clocks_advance(kernel_host->now_us + 1);

@@ -57,7 +57,8 @@ __asm__(".pushsection .rodata\n"
         ".popsection");
 
 enum { SYMBOLS = 4 /* The first is empty. */, NAME_SIZE = 24, VDSO_SIZE = 2 * PAGE_BYTES };
-enum { VERSION = 2, VERSION_NAME_HASH = 0x3ae75f6 };
+constexpr int VERSION = 2;
+constexpr int VERSION_NAME_HASH = 0x3ae75f6;
 
 /* The least of a shared library that the loaders of glibc, musl and Go accept. */
 struct vdso {
@@ -99,7 +100,8 @@ static const struct vdso headers = {
 /* clang-format on */
 
 uint64_t program_clocks_map(void) {
-    const char *const functions[SYMBOLS] = {nullptr, vdso_clock_gettime, vdso_gettimeofday, vdso_time};
+    const char *const functions[SYMBOLS] = {nullptr, vdso_clock_gettime, vdso_gettimeofday,
+                                            vdso_time};
     const long address = memory_map(0, VDSO_SIZE + PAGE_BYTES, PROT_READ | PROT_WRITE | PROT_EXEC,
                                     MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     if (address < 0) link_cannot_start("cannot map the clocks: %s", strerror((int)-address));
@@ -151,7 +153,8 @@ bool program_clocks_is_cpu(clockid_t clock) {
 
 /* Computing takes no time, but a loop that waits for this clock must end. */
 long program_clocks_read_cpu(struct timespec *out) {
-    enum { READINGS_PER_SECOND = 100 * 1000, NS_PER_READING = 10 * 1000 };
+    constexpr int READINGS_PER_SECOND = 100 * 1000;
+    constexpr int NS_PER_READING = 10 * 1000;
     static long count;
     count++;
     *out = (struct timespec){count / READINGS_PER_SECOND,

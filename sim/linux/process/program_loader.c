@@ -14,7 +14,8 @@
 #include "program_clocks.h"
 #include "program_memory.h"
 
-enum { SEGMENTS_MAX = 64, ANONYMOUS = MAP_PRIVATE | MAP_ANONYMOUS };
+constexpr int SEGMENTS_MAX = 64;
+constexpr int ANONYMOUS = MAP_PRIVATE | MAP_ANONYMOUS;
 
 struct image {
     const char *path;
@@ -36,7 +37,7 @@ static void read_part(const struct image *image, void *out, size_t size, uint64_
 }
 
 static uint64_t reserve_base(const struct image *image) {
-    enum { ALIGNMENT = 2 << 20 };
+    constexpr int ALIGNMENT = 2 << 20;
     uint64_t end = 0;
     for (const Elf64_Phdr *s = image->segments; s < image->segments + image->header.e_phnum; s++)
         if (s->p_type == PT_LOAD) end = MAX(end, s->p_vaddr + s->p_memsz);

@@ -6,7 +6,7 @@
 
 #include "processor.h"
 
-enum { WORDS_MAX = 1024 };
+constexpr int WORDS_MAX = 1024;
 
 struct word_list {
     const char *words[WORDS_MAX];

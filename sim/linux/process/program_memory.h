@@ -14,7 +14,8 @@
 #define HIGH_AREA_END (84 * TIB)
 #define PROGRAM_STACK_TOP (HIGH_AREA + TIB)
 
-enum { PAGE_BYTES = 4096, PROGRAM_STACK_SIZE = 8 << 20 };
+constexpr int PAGE_BYTES = 4096;
+constexpr int PROGRAM_STACK_SIZE = 8 << 20;
 
 static inline uint64_t low_area_end(void) {
     return (uint64_t)node_link < HIGH_AREA ? 42 * TIB : HIGH_AREA;

@@ -16,7 +16,7 @@
 
 /* One or two failures are usual while a peer starts. */
 static void describe_dials(struct text *t, uint64_t nodes) {
-    enum { COUNT_MIN = 3 };
+    constexpr int COUNT_MIN = 3;
     const char *before = "cannot reach ";
     for (const struct failed_dial *f = failed_dials; f < failed_dials + FAILED_DIALS_MAX; f++) {
         if (f->count < COUNT_MIN || !(nodes >> f->node & 1)) continue;

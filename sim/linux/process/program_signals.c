@@ -15,7 +15,9 @@
 #include "program_threads.h"
 #include "program_timers.h"
 
-enum { SIGNAL_MAX = 64, HANDLER_DEFAULT = 0, HANDLER_IGNORE = 1 };
+constexpr int SIGNAL_MAX = 64;
+constexpr int HANDLER_DEFAULT = 0;
+constexpr int HANDLER_IGNORE = 1;
 
 /* It has the layout of Linux. */
 static struct action {
@@ -113,7 +115,8 @@ struct frame {
 
 [[noreturn]] static void die(int number, const char *function) {
     page_cache_write_back();
-    link_end(CALL(LINK_KILLED, .number = (uint64_t)number), "%s", function != nullptr ? function : "");
+    link_end(CALL(LINK_KILLED, .number = (uint64_t)number), "%s",
+             function != nullptr ? function : "");
 }
 
 static bool is_on_signal_stack(const struct task *task) {
@@ -122,7 +125,8 @@ static bool is_on_signal_stack(const struct task *task) {
 }
 
 static void enter_handler(struct task *task, const siginfo_t *info) {
-    enum { RED_ZONE = 128, DIRECTION_FLAG = 0x400 };
+    constexpr int RED_ZONE = 128;
+    constexpr int DIRECTION_FLAG = 0x400;
     struct action *action = &actions[info->si_signo];
     greg_t *r = task->registers.general;
     uint64_t top = (uint64_t)r[REG_RSP] - RED_ZONE;
@@ -339,7 +343,8 @@ long signals_set_stack(const stack_t *wanted, stack_t *out) {
     struct task *task = task_current();
     stack_t old = task->signal_stack;
     old.ss_flags = old.ss_size == 0 ? SS_DISABLE : is_on_signal_stack(task) ? SS_ONSTACK : 0;
-    if (wanted != nullptr) task->signal_stack = wanted->ss_flags & SS_DISABLE ? (stack_t){0} : *wanted;
+    if (wanted != nullptr)
+        task->signal_stack = wanted->ss_flags & SS_DISABLE ? (stack_t){0} : *wanted;
     if (out != nullptr) *out = old;
     return 0;
 }

@@ -8,7 +8,9 @@
 #include "program_clocks.h"
 #include "program_signals.h"
 
-enum { MILLION = 1000 * 1000, INTERVAL_TIMERS = ITIMER_PROF + 1, TIMERS_MAX = 256 };
+constexpr int MILLION = 1000 * 1000;
+constexpr int INTERVAL_TIMERS = ITIMER_PROF + 1;
+constexpr int TIMERS_MAX = 256;
 
 /* The timers of setitimer() come first. */
 static struct timer {

@@ -22,7 +22,7 @@ struct memory_map {
 
 /* A mapping begins with a line such as "3c0000000000-3c0000021000 rw-p ...". The later ones begin with a capital. */
 static void read_line(struct memory_map *m, const char *line) {
-    enum { KIB = 1024 };
+    constexpr int KIB = 1024;
     char *rest;
     if (*line >= 'A' && *line <= 'Z') {
         if (m->is_in_program && (!strncmp(line, "Anonymous:", strlen("Anonymous:")) ||

@@ -14,7 +14,8 @@
 #include "linux/kernel/kernel.h"
 #include "process_hooks.h"
 
-enum { FILE_TIME = 1704067200 }; /* That is 2024-01-01, a year before the simulated clocks start. */
+constexpr int FILE_TIME =
+    1704067200; /* That is 2024-01-01, a year before the simulated clocks start. */
 
 static bool has_suffix(const char *path, const char *suffix) {
     const char *dot = strrchr(path, '.');

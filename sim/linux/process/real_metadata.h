@@ -12,7 +12,7 @@ long real_metadata_stat(const char *path, struct stat *out);
 unsigned char real_metadata_type(const char *path);
 
 /* A file of Python's bytecode has the time of its source in the four bytes at this offset. */
-enum { SOURCE_TIME_OFFSET = 8 };
+constexpr int SOURCE_TIME_OFFSET = 8;
 /* Returns the value that the program must read there, so that the bytecode is valid only if it really is. Returns 0
  * for any other file. */
 uint32_t real_metadata_source_time(const char *path, int real_file);

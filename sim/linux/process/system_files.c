@@ -17,7 +17,7 @@
 #include "program_memory.h"
 #include "program_threads.h"
 
-enum { TEXT_SIZE = 8192 };
+constexpr int TEXT_SIZE = 8192;
 
 /* ---- the standard streams; the state of an output is its number ---- */
 
@@ -113,7 +113,7 @@ void system_files_add_environment(const char *const *variables, size_t count) {
 }
 
 void system_files_create(void) {
-    enum { MEMORY_KB = THREADED_HEAP_SIZE / 1024 };
+    constexpr int MEMORY_KB = THREADED_HEAP_SIZE / 1024;
     char nodes[TEXT_SIZE] = "", *end = nodes;
     for (uint32_t id = 1; id <= node_link->node_count; id++)
         end += sprintf(end, "192.0.2.%u n%u\n", id, id);

@@ -46,7 +46,7 @@ static bool is_listed(const struct host_flag *flag, enum wording wording, const 
 
 static void add_list(struct text *t, const struct syntax *s, enum wording wording,
                      struct host_flag_set flags) {
-    enum { WIDTH = 96 };
+    constexpr int WIDTH = 96;
     size_t line = t->length, count = 0;
     text_add(t, "    %s", s->begin);
     for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++) {

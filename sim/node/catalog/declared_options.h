@@ -8,7 +8,7 @@
 #include "raftsim/node.h"
 
 /* It has room for a sentence and for all that declared_options_print() writes. */
-enum { DECLARED_OPTIONS_TEXT_SIZE = 5000 };
+constexpr int DECLARED_OPTIONS_TEXT_SIZE = 5000;
 
 /* Returns nullptr if the declarations are valid, or else the reason, valid until the next call. */
 const char *declared_options_problem(const struct host_impl *host);
@@ -32,7 +32,7 @@ bool declared_options_accept(const struct node_impl *impl, const char *name, uin
                              struct text *problem);
 
 /* Option i is drawn again by knob i % DECLARED_OPTIONS_KNOBS, unless that is 0. */
-enum { DECLARED_OPTIONS_KNOBS = 8 };
+constexpr int DECLARED_OPTIONS_KNOBS = 8;
 /* Draws the options of a seed that are not `fixed`, and lists all that differ from their default. */
 void declared_options_draw(const struct node_impl *impl, uint64_t seed,
                            const uint8_t knobs[DECLARED_OPTIONS_KNOBS],

@@ -12,7 +12,7 @@
 static_assert((int)FILE_DISK_SECTOR == (int)FILES_SECTOR, "the sectors are the same");
 
 /* The storage code opens one directory at a time. */
-enum { DIRECTORY = FILES_OPEN_MAX + 1 };
+constexpr int DIRECTORY = FILES_OPEN_MAX + 1;
 
 /* ---- calls ---- */
 

@@ -6,7 +6,7 @@
 
 #include "node_pair.h"
 
-enum { MUTANTS_MAX = 256 };
+constexpr int MUTANTS_MAX = 256;
 
 /* The build generates the table. Its row mutant_count is the correct core. */
 struct mutant {

@@ -8,7 +8,7 @@
 #include "node_hosted.h"
 #include "own_library.h"
 
-enum { NODES_MAX = 64 };
+constexpr int NODES_MAX = 64;
 static struct {
     char name[SHARED_PATH_SIZE];
     struct node_impl impl;

@@ -93,9 +93,8 @@ static void read_stepped(struct node_facts *f, uint32_t supports) {
 }
 
 void node_facts_fill(struct node_impl *impl, struct node_facts loaded) {
-    enum {
-        RECORDS_MAX = 1024
-    }; /* The loaders and the trials of flags make fewer different nodes. */
+    constexpr int RECORDS_MAX =
+        1024; /* The loaders and the trials of flags make fewer different nodes. */
     static struct node_facts records[RECORDS_MAX];
     static size_t count;
     assert(count < RECORDS_MAX);

@@ -31,7 +31,7 @@ typedef uint64_t capability_set;
 #define HAS_SECTOR_FORMAT ((capability_set)1 << 34) /* It can keep its records in sectors. */
 #define HAS_TWO_BUILDS ((capability_set)1 << 35)    /* node_config.build selects one of two. */
 
-enum { NODE_STALL_POINTS = 32 };
+constexpr int NODE_STALL_POINTS = 32;
 
 struct node_facts {
     /* ---- The loader sets these, and HAS_TWO_BUILDS. ---- */

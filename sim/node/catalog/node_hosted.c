@@ -35,7 +35,7 @@ static uint32_t at_least(uint32_t value, uint32_t least) { return value > least 
 
 struct payload_sizes node_hosted_sizes(const struct host_impl *host,
                                        const struct cluster_config *config) {
-    enum { VALUE_MAX_DEFAULT = 64 };
+    constexpr int VALUE_MAX_DEFAULT = 64;
     const bool has_value_max = host_kv_types(host) != 0 && host->kv_value_max != 0;
     return (struct payload_sizes){
         .seed = config->node_seed,
@@ -109,7 +109,7 @@ static const char *check_store(const struct host_impl *h) {
 }
 
 static const char *check_tasks(const struct host_impl *h) {
-    enum { STALL_POINTS_MAX = 4096 };
+    constexpr int STALL_POINTS_MAX = 4096;
     if (!(h->variations & (HOST_DEFERRED_STATUS | HOST_STALL_POINTS))) return nullptr;
     if (!(h->variations & HOST_TASKS))
         return "it declares a deferred status or stall points, but no tasks";

@@ -15,7 +15,8 @@
 #include "node_redeclared.h"
 #include "raftsim/host.h"
 
-enum { MIXTURES_MAX = 32, BUILDS = 2 };
+constexpr int MIXTURES_MAX = 32;
+constexpr int BUILDS = 2;
 
 static struct mixture {
     const struct node_impl *base;
@@ -207,7 +208,8 @@ const struct node_impl *node_mix(const struct node_impl *base,
     const char *obstacle =
         mixture_count == MIXTURES_MAX ? "there are too many mixed clusters" : nullptr;
     for (node_id id = 1; id <= NODE_MAX; id++)
-        if (by_id[id] != nullptr && !have_same_interface(base, by_id[id])) obstacle = other_interface;
+        if (by_id[id] != nullptr && !have_same_interface(base, by_id[id]))
+            obstacle = other_interface;
     if (obstacle != nullptr) {
         snprintf(problem->text, sizeof problem->text, "%s", obstacle);
         return nullptr;
@@ -219,7 +221,7 @@ const struct node_impl *node_mix(const struct node_impl *base,
         for (int build = 0; build < BUILDS; build++)
             new->builds[id][build] = by_id[id] != nullptr ? by_id[id]
                                      : inner != nullptr   ? inner->builds[id][build]
-                                                       : base;
+                                                          : base;
     return add_mixture();
 }
 

@@ -18,7 +18,9 @@
 #include "raftsim/disk.h"
 #include "raftsim/node.h"
 
-enum { BATCH_MAX = NODE_WRITE_MAX / 2, LOG_MAX = 512, TAIL_MAX = LOG_MAX / 4 };
+constexpr int BATCH_MAX = NODE_WRITE_MAX / 2;
+constexpr int LOG_MAX = 512;
+constexpr int TAIL_MAX = LOG_MAX / 4;
 
 /* No term or index gets here by counting. A packet with a higher one is ignored, because it could
  * make a counter wrap around. */
@@ -51,7 +53,7 @@ struct message {
     uint64_t count; /* Append. */
     struct node_entry entries[BATCH_MAX];
 };
-enum { MESSAGE_HEAD = offsetof(struct message, entries) };
+constexpr int MESSAGE_HEAD = offsetof(struct message, entries);
 
 static_assert(sizeof(struct message) == 8 * 8 + BATCH_MAX * 40, "a message has no padding");
 static_assert(sizeof(struct message) <= NODE_PACKET_MAX, "a packet holds a message");

@@ -12,7 +12,7 @@
 
 #define HOSTED_PREFIX "hosted:"
 
-enum { NODE_NAME_SIZE = 3 * SHARED_PATH_SIZE };
+constexpr int NODE_NAME_SIZE = 3 * SHARED_PATH_SIZE;
 
 /* Each part is a built-in name or a path, without quotes; "" if the name has no such part. */
 struct node_name {

@@ -6,7 +6,7 @@
 
 #include "node_facts.h"
 
-enum { PAIRS_MAX = 32 };
+constexpr int PAIRS_MAX = 32;
 static struct node_pair pairs[PAIRS_MAX];
 static size_t pair_count;
 

@@ -18,7 +18,7 @@
 #include "node_hosted.h"
 #include "node_language.h"
 
-enum { PROGRAMS_MAX = 8 }; /* --node and --upgrade name two, unless they are repeated. */
+constexpr int PROGRAMS_MAX = 8; /* --node and --upgrade name two, unless they are repeated. */
 
 static struct program {
     char name[NODE_NAME_SIZE], build[64];
@@ -29,7 +29,7 @@ static struct program {
 static size_t program_count;
 
 /* The kernel reads this much of a script's first line. */
-enum { FIRST_LINE_MAX = 256 };
+constexpr int FIRST_LINE_MAX = 256;
 
 /* Any file that cannot be a library counts, so that a faulty script gets the advice for a script. */
 bool program_is_meant(const char *path) {

@@ -119,7 +119,7 @@ static size_t numbered_size(const struct files *f, uint32_t inode) {
 }
 
 static struct files_place nth_sector(const struct files *f, uint32_t inode, uint32_t nth) {
-    enum { PER_BLOCK = FILES_BLOCK / FILES_SECTOR };
+    constexpr int PER_BLOCK = FILES_BLOCK / FILES_SECTOR;
     const struct file_contents *c = &f->inodes[inode].contents[IMAGE_CURRENT];
     if (skips_holes(c)) nth = c->blocks[nth / PER_BLOCK].number * PER_BLOCK + nth % PER_BLOCK;
     return (struct files_place){inode, nth};

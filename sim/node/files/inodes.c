@@ -256,7 +256,7 @@ void inodes_remove_lost(struct files *f) {
 
 /* A file that has been removed goes by its last name. */
 void inodes_add_path(const struct files *f, uint32_t inode, struct text *out) {
-    enum { DEPTH_MAX = 8 };
+    constexpr int DEPTH_MAX = 8;
     uint32_t chain[DEPTH_MAX], depth = 0;
     for (; inode > INODE_ROOT && depth < DEPTH_MAX;
          inode = f->inodes[inode].names[IMAGE_CURRENT].parent)

@@ -22,7 +22,9 @@
 #include "file_contents.h"
 #include "files.h"
 
-enum { INODE_NONE = 0, INODE_NAMES = 0, INODE_ROOT = 1 };
+constexpr int INODE_NONE = 0;
+constexpr int INODE_NAMES = 0;
+constexpr int INODE_ROOT = 1;
 enum image { IMAGE_CURRENT, IMAGE_DURABLE, IMAGE_COUNT };
 
 struct file_bytes {

@@ -16,7 +16,7 @@ void lost_files_add_missed(const struct files *f, uint64_t crash, struct text *o
 
 /* ---- for the file system ---- */
 
-enum { LOST_FILES_MAX = 64 }; /* Newer records replace the oldest. */
+constexpr int LOST_FILES_MAX = 64; /* Newer records replace the oldest. */
 
 struct lost_file {
     uint64_t crash;

@@ -98,7 +98,7 @@ static void count_lost(struct loss_report *r) {
 
 /* Counts the visited write as lost. False: the report has no room for another item. */
 static bool begin_item(struct loss_report *r) {
-    enum { ITEMS_MAX = 4 };
+    constexpr int ITEMS_MAX = 4;
     count_lost(r);
     r->range.inode = INODE_NONE;
     if (r->item_count++ > ITEMS_MAX) return false;
@@ -393,7 +393,8 @@ static void visit_write(struct power_loss *p, const struct file_operation *write
     const uint32_t first = first_sector(p->files, write), before_end = find_end(p);
     const bool ends_early = before_end <= last_sector(p->files, write) - first;
     struct file_operation head = *write;
-    if (p->report.nth > p->kept || (whole != nullptr && whole->kind == FILES_TEAR_OLD)) head.size = 0;
+    if (p->report.nth > p->kept || (whole != nullptr && whole->kind == FILES_TEAR_OLD))
+        head.size = 0;
     if (frozen != nullptr) head = head_of(&head, frozen->limit);
     if (ends_early) head = head_of(&head, sector_start(p->files, first + before_end));
     if (head.size > 0) visit_head(p, &head, data);

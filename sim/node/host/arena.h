@@ -7,7 +7,8 @@
 
 #include "base/common/shortage.h"
 
-enum { ARENA_ALIGNMENT = 8, ARENA_BYTES_MAX = 128 << 20 };
+constexpr int ARENA_ALIGNMENT = 8;
+constexpr int ARENA_BYTES_MAX = 128 << 20;
 
 struct arena {
     unsigned char *bytes;

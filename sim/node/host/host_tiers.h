@@ -16,7 +16,7 @@ static inline bool host_is_server(const struct host_impl *host) {
 }
 
 static inline uint32_t host_command_max(const struct host_impl *host) {
-    enum { COMMAND_MAX_DEFAULT = 64 };
+    constexpr int COMMAND_MAX_DEFAULT = 64;
     return host->command_max != 0 ? host->command_max : COMMAND_MAX_DEFAULT;
 }
 

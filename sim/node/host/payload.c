@@ -5,7 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { WORD = sizeof(uint64_t), HEADER_WORDS = 3, HEADER_SIZE = HEADER_WORDS * WORD };
+constexpr int WORD = sizeof(uint64_t);
+constexpr int HEADER_WORDS = 3;
+constexpr int HEADER_SIZE = HEADER_WORDS * WORD;
 
 static uint64_t mix(uint64_t word) {
     word *= 0x9e3779b97f4a7c15u;
@@ -51,7 +53,9 @@ static bool get(const unsigned char *bytes, size_t size, uint64_t header[HEADER_
 
 /* Large commands are slow, so only some commands of some runs are large. */
 size_t payload_command_size(const struct payload_sizes *sizes, uint64_t operation) {
-    enum { SMALL_MAX = 64, RUNS_PER_LARGE = 4, COMMANDS_PER_LARGE = 16 };
+    constexpr int SMALL_MAX = 64;
+    constexpr int RUNS_PER_LARGE = 4;
+    constexpr int COMMANDS_PER_LARGE = 16;
     if (sizes->command != 0) return sizes->command;
     uint64_t random = mix(mix(operation) + sizes->seed);
     bool is_large = sizes->seed % RUNS_PER_LARGE == 1 && (random >> 32) % COMMANDS_PER_LARGE == 0;

@@ -30,7 +30,8 @@ static inline enum request_type request_type(uint64_t id) {
 
 /* ---- commands and snapshots ---- */
 
-enum { COMMAND_SIZE_MIN = 24, SNAPSHOT_SIZE_MIN = 24 };
+constexpr int COMMAND_SIZE_MIN = 24;
+constexpr int SNAPSHOT_SIZE_MIN = 24;
 
 struct payload_sizes {
     uint32_t seed;
@@ -60,7 +61,7 @@ struct envelope {
     uint32_t size;
     uint16_t promise_size, label_size;
 };
-enum { LABEL_SIZE_MAX = 200 }; /* With the terminator. Longer labels are cut. */
+constexpr int LABEL_SIZE_MAX = 200; /* With the terminator. Longer labels are cut. */
 
 static inline const unsigned char *envelope_content(const struct envelope *e) {
     return (const unsigned char *)(e + 1) + e->promise_size + e->label_size;

@@ -7,7 +7,7 @@
 
 #include "raftsim/host.h"
 
-enum { PIPE_PROBLEM_SIZE = 4096 };
+constexpr int PIPE_PROBLEM_SIZE = 4096;
 
 /* Runs the program to read its declarations, and returns an implementation that is valid until the
  * process ends. `hash` identifies the file and its hello. nullptr: `problem` has the reason, and from

@@ -33,7 +33,7 @@ static const char memory_variable[] = "RAFTSIM_PROGRAM_MIB";
 
 /* Reads what is there, up to the limit. Returns false if the limit is exceeded. */
 static bool drain_output(struct pipe_child *c) {
-    enum { HALF = PIPE_OUTPUT_KEPT / 2 };
+    constexpr int HALF = PIPE_OUTPUT_KEPT / 2;
     while (c->event_output_bytes <= OUTPUT_MIB_MAX << 20) {
         if (c->output_size == PIPE_OUTPUT_KEPT) {
             memcpy(c->output, c->output + HALF, HALF);
@@ -68,7 +68,8 @@ const char *pipe_child_output(struct pipe_child *c) {
 /* ---- failures ---- */
 
 static const char *last_lines(const char *text) {
-    enum { LINES_MAX = 20, BYTES_MAX = 3000 };
+    constexpr int LINES_MAX = 20;
+    constexpr int BYTES_MAX = 3000;
     const char *end = text + strlen(text), *at = end;
     for (uint32_t lines = 0; at > text && end - at < BYTES_MAX; at--)
         if (at[-1] == '\n' && ++lines == LINES_MAX) break;
@@ -102,7 +103,7 @@ static bool fail_ended(struct pipe_child *c) {
 
 /* A dying process closes its pipes shortly before its exit status is known. */
 static bool fail_closed(struct pipe_child *c) {
-    enum { POLLS_MAX = 100 }; /* About two seconds. */
+    constexpr int POLLS_MAX = 100; /* About two seconds. */
     uint32_t pause_us = 0;
     for (uint32_t i = 0; i < POLLS_MAX; i++) {
         if (subprocess_poll(&c->group.leader) != SUBPROCESS_RUNNING) return fail_ended(c);

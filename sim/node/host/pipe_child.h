@@ -9,7 +9,7 @@
 #include "base/os/process_group.h"
 #include "pipe_json.h"
 
-enum { PIPE_OUTPUT_KEPT = 64 << 10 };
+constexpr int PIPE_OUTPUT_KEPT = 64 << 10;
 
 struct pipe_failure {
     char kind[48];   /* For the signature of the finding. */

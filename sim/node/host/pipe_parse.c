@@ -8,7 +8,7 @@
 
 #include "base/common/shortage.h"
 
-enum { DEPTH_MAX = 32 }; /* The protocol needs 5 levels. */
+constexpr int DEPTH_MAX = 32; /* The protocol needs 5 levels. */
 
 struct cursor {
     struct pipe_parser *parser;
@@ -92,7 +92,7 @@ static bool decode_string(struct cursor *c, const char **text, uint32_t *size) {
 
 /* The cursor is after the opening quote. A loop is faster for a name, and the C library for base64. */
 static inline bool parse_string(struct cursor *c, const char **text, uint32_t *size) {
-    enum { SHORT_SIZE = 16 };
+    constexpr int SHORT_SIZE = 16;
     const char *at = c->at;
     uint32_t length = 0;
     while (length < SHORT_SIZE && at[length] != '"' && at[length] != '\\' && at[length] != 0)

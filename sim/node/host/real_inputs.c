@@ -13,8 +13,9 @@
 #include "base/os/shared_memory.h"
 
 /* Any further file is left out. */
-enum { INPUTS_MAX = 1 << 14, LIST_SIZE = 4 << 20 };
-enum { HASH_DIGITS = 16 };
+constexpr int INPUTS_MAX = 1 << 14;
+constexpr int LIST_SIZE = 4 << 20;
+constexpr int HASH_DIGITS = 16;
 
 /* A process hashes each file only once. Those of this run come first. */
 static struct input {
@@ -121,7 +122,7 @@ static const char *find_changed_input(const char *line, const char *path) {
 }
 
 uint32_t real_inputs_add_changed(const char *list, const char *before, struct text *out) {
-    enum { SHOWN_MAX = 8 };
+    constexpr int SHOWN_MAX = 8;
     uint32_t count = 0;
     for (const char *end; (end = strchr(list, '\n')) != nullptr; list = end + 1) {
         char path[PATH_MAX];

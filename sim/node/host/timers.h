@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-enum { TIMERS_MAX = 4096 };
+constexpr int TIMERS_MAX = 4096;
 
 struct timers {
     uint32_t count;

@@ -110,7 +110,7 @@ bool comparison_request(struct replicas *r, uint64_t operation, bool is_query,
 __attribute__((cold)) static void report_bytes(struct replicas *r, uint32_t machine,
                                                struct span expected, enum message_id message,
                                                struct violation_fields fields) {
-    enum { ALIGNMENT = 4 };
+    constexpr int ALIGNMENT = 4;
     const unsigned char *bytes = history_data(&r->history, expected);
     size_t size = comparison_save(r, machine), at = 0;
     while (at < size && at < expected.size && r->saved[at] == bytes[at]) at++;

@@ -56,7 +56,9 @@ static inline bool comparison_is_over(const struct replicas *r) {
  * The leaps are whole hours, so that the smaller units still differ. They shrink so that their sum
  * stays below ten years: a store that only logs the time must not overflow a 32-bit time_t. */
 static inline uint64_t comparison_ahead_us(const struct replicas *r) {
-    enum { SUM_HOURS = 3650 * 24, HALFWAY = 64 }; /* Half of the sum takes this many commands. */
+    /* Half of the sum takes this many commands. */
+    constexpr int SUM_HOURS = 3650 * 24;
+    constexpr int HALFWAY = 64;
     uint64_t leaps = SUM_HOURS - SUM_HOURS * HALFWAY / (HALFWAY + r->history.record_count);
     uint64_t seconds = ((400 * 24 + 13 + leaps) * 60 + 31) * 60 + 17;
     return seconds * 1000 * 1000 + 543211;
@@ -89,7 +91,7 @@ size_t comparison_query(struct replicas *r, uint32_t machine, const struct reque
 bool comparison_request(struct replicas *r, uint64_t operation, bool is_query, struct request *out);
 /* Clients ask seldom, so the checks have some queries of their own. Their operations are the same in
  * the whole run, and do not depend on those of clients, so that a scenario can be shortened. */
-enum { OWN_QUERIES = 8 };
+constexpr int OWN_QUERIES = 8;
 static inline uint64_t comparison_own_query(uint64_t number) {
     return UINT64_MAX - number % OWN_QUERIES;
 }

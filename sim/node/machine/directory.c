@@ -259,7 +259,8 @@ static uint32_t below(uint64_t *random, uint32_t bound) {
 
 /* Small numbers are more likely, because they are easier to read in a scenario. */
 struct directory_crash directory_random_crash(uint64_t random) {
-    enum { UNDONE_SCALES = 5, SEED_MAX = 999 };
+    constexpr int UNDONE_SCALES = 5;
+    constexpr int SEED_MAX = 999;
     struct directory_crash crash = {.is_power_loss = below(&random, 4) != 0};
     const uint32_t undone_bound = 1u << 2 * below(&random, UNDONE_SCALES); /* 1, 4, ... 256 */
     crash.undone = below(&random, undone_bound);

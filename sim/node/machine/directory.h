@@ -25,7 +25,8 @@ struct directory_crash {
 struct directory_crash directory_random_crash(uint64_t random);
 
 /* Descriptions of the last crashes of a directory, from the oldest one. */
-enum { DIRECTORY_CRASHES_MAX = 4, DIRECTORY_CRASH_SIZE = 330 };
+constexpr int DIRECTORY_CRASHES_MAX = 4;
+constexpr int DIRECTORY_CRASH_SIZE = 330;
 struct directory_crashes {
     uint32_t count;
     char texts[DIRECTORY_CRASHES_MAX][DIRECTORY_CRASH_SIZE];

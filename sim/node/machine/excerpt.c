@@ -10,7 +10,7 @@ enum {
 
 /* The bytes have no terminator, so those that could share a character with this one are copied. */
 static size_t width_of(const unsigned char *bytes, size_t size, size_t at) {
-    enum { REACH = 3 };
+    constexpr int REACH = 3;
     if (bytes[at] < 0x80) return bytes[at] >= ' ' && bytes[at] != 0x7f ? 1 : ESCAPE_WIDTH;
     char around[2 * REACH + 2] = "";
     size_t first = at > REACH ? at - REACH : 0, end = size - at > REACH ? at + REACH + 1 : size;

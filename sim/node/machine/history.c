@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-enum { BYTES_MAX = 1 << 28 }; /* Of one run. */
+constexpr int BYTES_MAX = 1 << 28; /* Of one run. */
 
 bool buffer_reserve(struct buffer *b, size_t size) {
     if (size <= b->capacity && b->data != nullptr) return true;
@@ -34,7 +34,7 @@ static bool fail(struct history *h, const char *reason) {
 }
 
 bool history_keep(struct history *h, const void *data, size_t size, struct span *out) {
-    enum { ALIGNMENT = 16 };
+    constexpr int ALIGNMENT = 16;
     size_t at = (h->bytes.size + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT, end = at + size + 1;
     if (end > BYTES_MAX || !buffer_reserve(&h->bytes, end))
         return fail(h, "the saved states of the state machine exceed the memory limit");

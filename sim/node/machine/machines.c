@@ -13,7 +13,8 @@ const struct machine_info machine_table[MACHINE_COUNT] = {
     {"objects", "files in parts, which appear all at once", &machine_objects},
 };
 
-enum { LIBRARIES_MAX = 16, MACHINE_SIZE_MAX = 1 << 24 };
+constexpr int LIBRARIES_MAX = 16;
+constexpr int MACHINE_SIZE_MAX = 1 << 24;
 
 static struct library {
     char path[SHARED_PATH_SIZE];
@@ -35,7 +36,8 @@ static const char *missing_member(const struct machine_impl *m, bool is_model) {
         {"load", m->load != nullptr || is_model},
         {"draw", m->draw != nullptr || m->draw_bytes != nullptr || is_model},
         {"applied", m->applied != nullptr || m->open == nullptr},
-        {"open", m->open != nullptr || (m->applied == nullptr && !(m->supports & MACHINE_IS_DURABLE))},
+        {"open",
+         m->open != nullptr || (m->applied == nullptr && !(m->supports & MACHINE_IS_DURABLE))},
     };
     for (size_t i = 0; i < sizeof members / sizeof members[0]; i++)
         if (!members[i].is_set) return members[i].name;

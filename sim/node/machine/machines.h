@@ -10,7 +10,7 @@ struct machine_info {
     const char *name, *holds;
     const struct machine_impl *impl;
 };
-enum { MACHINE_COUNT = 3 }; /* The first one is the default. */
+constexpr int MACHINE_COUNT = 3; /* The first one is the default. */
 extern const struct machine_info machine_table[MACHINE_COUNT];
 
 /* "kv" or another name of the table, or the path of a shared library that exports

@@ -7,7 +7,7 @@
 
 #include "machines.h"
 
-enum { ALIGNMENT = 16 };
+constexpr int ALIGNMENT = 16;
 
 static size_t memory_size(const struct machine_impl *impl) {
     return (impl->size + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;

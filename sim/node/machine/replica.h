@@ -8,7 +8,7 @@
 #include "machine_environment.h"
 #include "request.h"
 
-enum { REPLICAS_MAX = 64 }; /* Nodes are numbered from 1 to 63. */
+constexpr int REPLICAS_MAX = 64; /* Nodes are numbered from 1 to 63. */
 
 /* A command in the log. Its operation names it: a command that is sent again has the same. */
 struct replica_entry {

@@ -258,7 +258,7 @@ static void check_invariant(struct replicas *r, uint32_t node, const struct repl
 
 /* The model comes last, because a machine that differs from itself also differs from the model. */
 void replicas_apply(struct replicas *r, uint32_t node, const struct replica_entry *entry) {
-    enum { ASK_EVERY = 8 };
+    constexpr int ASK_EVERY = 8;
     struct position *p = &r->positions[node];
     if (p->is_lost || comparison_is_over(r)) return;
     if (entry->is_again) {

@@ -32,7 +32,8 @@ void replicas_reset(struct replicas *r, uint32_t node_seed);
 void replicas_stop(struct replicas *r);
 /* Gives a command or a query its text, in the notation of request.h. */
 void replicas_name(struct replicas *r, uint64_t operation, const char *text);
-enum { REPLICA_REPLY_SIZE = 4 * MACHINE_REPLY_MAX + 3 }; /* All bytes escaped, and the quotes. */
+constexpr int REPLICA_REPLY_SIZE =
+    4 * MACHINE_REPLY_MAX + 3; /* All bytes escaped, and the quotes. */
 /* Writes the reply that a command or a query with a name got last, whole, quoted and in the notation of
  * excerpt.h. False: none yet. */
 bool replicas_reply(struct replicas *r, uint64_t operation, char text[REPLICA_REPLY_SIZE]);

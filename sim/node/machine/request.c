@@ -49,7 +49,7 @@ size_t request_draw(const struct machine_impl *impl, struct machine_dice *random
 
 /* ---- the notation ---- */
 
-enum { ESCAPE_SIZE = 4 };
+constexpr int ESCAPE_SIZE = 4;
 
 static bool is_plain(char c) { return (unsigned char)c >= ' ' && c != 0x7f && c != '"'; }
 

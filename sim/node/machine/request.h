@@ -6,7 +6,8 @@
 
 #include "raftsim/machine.h"
 
-enum { REQUEST_SIZE_MAX = MACHINE_TEXT_MAX - 1, REQUEST_NOTATION_SIZE = 4 * REQUEST_SIZE_MAX + 1 };
+constexpr int REQUEST_SIZE_MAX = MACHINE_TEXT_MAX - 1;
+constexpr int REQUEST_NOTATION_SIZE = 4 * REQUEST_SIZE_MAX + 1;
 
 struct request {
     size_t size;

@@ -8,7 +8,8 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { PAGE = 4096, SEGMENTS_MAX = 1 << 15 };
+constexpr int PAGE = 4096;
+constexpr int SEGMENTS_MAX = 1 << 15;
 
 /* The notes are the first segment. Returns the number of all. */
 static Elf64_Half list_segments(FILE *maps, Elf64_Phdr *segments) {
@@ -47,7 +48,9 @@ static bool copy_page(struct memory memory, const Elf64_Phdr *s, uint64_t at, in
 /* Reading the mapping of a sparse file would fill its holes with real memory. So of a huge segment, only the
  * pages that the program has touched are copied. */
 static bool copy_segment(struct memory memory, const Elf64_Phdr *s, int out) {
-    enum { BATCH = 4096, HUGE_SIZE = 256 << 20, PRESENT_OR_SWAPPED_SHIFT = 62 };
+    constexpr int BATCH = 4096;
+    constexpr int HUGE_SIZE = 256 << 20;
+    constexpr int PRESENT_OR_SWAPPED_SHIFT = 62;
     uint64_t states[BATCH];
     for (uint64_t i = 0; i < s->p_filesz / PAGE; i++) {
         const off_t place = (off_t)((s->p_vaddr / PAGE + i) * sizeof states[0]);

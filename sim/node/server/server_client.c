@@ -29,7 +29,7 @@ static uint32_t count_open(struct server_client *c, uint32_t operations) {
 
 static bool begin(struct server_client *c, uint32_t operation, const char *name, uint64_t id,
                   struct text *out) {
-    enum { OPEN_MAX = 32 };
+    constexpr int OPEN_MAX = 32;
     if (count_open(c, UINT32_MAX) == OPEN_MAX) return false;
     struct client_request *r = request_at(c, ++c->last_number);
     *r = (struct client_request){operation, id, .asked_us = c->host->now_us};
@@ -65,8 +65,9 @@ static bool take_leader(struct server_client *c, const char *value) {
 
 /* The value is "INDEX HASH". */
 static void take_checksum(struct host_kv_result *result) {
-    const char *rest =
-        result->value != nullptr ? parse_number(result->value, UINT64_MAX, &result->revision) : nullptr;
+    const char *rest = result->value != nullptr
+                           ? parse_number(result->value, UINT64_MAX, &result->revision)
+                           : nullptr;
     if (rest != nullptr && rest[0] == ' ' && rest[1] != 0) result->value = rest + 1;
     else
         *result =
@@ -76,7 +77,8 @@ static void take_checksum(struct host_kv_result *result) {
 /* The text is "REVISION" or "REVISION STORE-REVISION". */
 static bool take_revisions(struct client_request *r, const char *text) {
     const char *rest = text != nullptr ? parse_number(text, UINT64_MAX, &r->revision) : nullptr;
-    if (rest != nullptr && *rest == ' ') rest = parse_number(rest + 1, UINT64_MAX, &r->store_revision);
+    if (rest != nullptr && *rest == ' ')
+        rest = parse_number(rest + 1, UINT64_MAX, &r->store_revision);
     return rest != nullptr && *rest == 0;
 }
 
@@ -112,7 +114,7 @@ static bool finish(struct server_client *c, struct client_request *r,
 }
 
 void server_client_poll(struct server_client *c, struct text *out) {
-    enum { PATIENCE_ELECTIONS = 5 };
+    constexpr int PATIENCE_ELECTIONS = 5;
     for (; c->expired_number < c->last_number; c->expired_number++) {
         struct client_request *r = request_at(c, c->expired_number + 1);
         if (r->operation == 0) continue;

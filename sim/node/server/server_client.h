@@ -6,7 +6,7 @@
 #include "server_description.h"
 #include "server_output.h"
 
-enum { CLIENT_ERROR_SIZE = PRINTED_LINE_SIZE + 2 * HOST_OPTION_NAME_SIZE };
+constexpr int CLIENT_ERROR_SIZE = PRINTED_LINE_SIZE + 2 * HOST_OPTION_NAME_SIZE;
 
 struct server_client {
     struct host *host;

@@ -32,7 +32,7 @@ struct completion {
     uint32_t previous; /* The previous completion of the same direction; 0: there is none. */
 };
 
-enum { SAMPLE_SIZE = 100 };
+constexpr int SAMPLE_SIZE = 100;
 
 struct server_decoder {
     struct wire_decoder decoder;
@@ -49,8 +49,8 @@ static void begin_run(void *state) {
     s->completions.count = 0;
     s->sample[0] = 0;
     s->tls_port = 0;
-    decoder_process_ask(&s->process, (struct decoder_request){.command = DECODER_RESET}, "", nullptr,
-                        (struct wire_message){0});
+    decoder_process_ask(&s->process, (struct decoder_request){.command = DECODER_RESET}, "",
+                        nullptr, (struct wire_message){0});
 }
 
 static void keep_sample(struct server_decoder *s, const struct decoder_request *r,
@@ -95,7 +95,10 @@ static void add_resent(struct server_decoder *s, const struct direction *d, uint
 /* A client begins TLS with a handshake record of version 3 that holds a ClientHello (RFC 8446, 5.1). One byte that selects
  * the protocol on a shared port may precede it. */
 static bool begins_tls(const char *bytes, size_t size, uint64_t position) {
-    enum { HANDSHAKE = 22, VERSION = 3, HEADER_SIZE = 5, CLIENT_HELLO = 1 };
+    constexpr int HANDSHAKE = 22;
+    constexpr int VERSION = 3;
+    constexpr int HEADER_SIZE = 5;
+    constexpr int CLIENT_HELLO = 1;
     for (size_t at = 0; position + at <= 1 && at + HEADER_SIZE < size; at++)
         if (bytes[at] == HANDSHAKE && bytes[at + 1] == VERSION &&
             bytes[at + HEADER_SIZE] == CLIENT_HELLO)

@@ -34,7 +34,7 @@ static const struct named_bit operations[] = {{"put", HOST_KV_PUT},
                                               {KV_JOIN, CLIENT_JOIN},
                                               {nullptr, 0}};
 /* A node of host.h says this by omitting a capability, so no requirement has the bit. */
-enum { NO_FILE_ERRORS = 1 << 30 };
+constexpr int NO_FILE_ERRORS = 1 << 30;
 static const struct named_bit requirements[] = {{"no-power-loss", HOST_NO_POWER_LOSS},
                                                 {"no-crashes", HOST_NO_CRASHES},
                                                 {"no-file-errors", NO_FILE_ERRORS},
@@ -232,7 +232,8 @@ static bool check_words(const struct description_entry *e, struct text *problem)
 /* A line that is added at the end of the file falls under its last section. */
 static bool fail_in_section(const struct description_entry *e, const char *expected,
                             struct text *problem) {
-    if (find_main_key(e->key, 0) == nullptr) return description_fail(problem, e->line, "%s", expected);
+    if (find_main_key(e->key, 0) == nullptr)
+        return description_fail(problem, e->line, "%s", expected);
     return description_fail(problem, e->line, "'%s' belongs before the first section", e->key);
 }
 
@@ -280,7 +281,8 @@ static bool read_count(const struct description_entry *e, uint32_t most, uint32_
 
 static bool read_timeout(const struct description_entry *e, struct host_impl *impl,
                          struct text *problem) {
-    enum { LEAST_US = 10 * 1000, MOST_US = 30 * 1000 * 1000 };
+    constexpr int LEAST_US = 10 * 1000;
+    constexpr int MOST_US = 30 * 1000 * 1000;
     static const struct unit units[] = {{"ms", 1000}, {"s", 1000 * 1000}, {nullptr, 0}};
     const char *rest = parse_quantity(e->value, units, MOST_US, &impl->election_min_us);
     if (rest == nullptr || *rest != 0 || impl->election_min_us < LEAST_US)
@@ -394,7 +396,7 @@ static bool add_checksum_call(struct host_impl *impl, struct text *problem) {
 /* Commands and files are checked when a launch is prepared. */
 static bool read_entry(struct server_description *d, const struct description_entry *e,
                        struct text *problem) {
-    enum { PROCESSORS_MAX = 16 };
+    constexpr int PROCESSORS_MAX = 16;
     const char *key = e->key;
     if (strcmp(e->section, "options") == 0) return read_option(e, &d->impl, problem);
     if (strcmp(e->section, "files") == 0 || strcmp(e->section, "templates") == 0)

@@ -7,18 +7,19 @@
 #include "base/common/text.h"
 #include "raftsim/host.h"
 
-enum { DESCRIPTION_SIZE_MAX = 64 << 10, DESCRIPTION_ENTRIES_MAX = 256 };
+constexpr int DESCRIPTION_SIZE_MAX = 64 << 10;
+constexpr int DESCRIPTION_ENTRIES_MAX = 256;
 
 /* The requests that a client may answer beside those of enum host_kv_type. */
-enum {
-    CLIENT_READY = 1 << 16,
-    CLIENT_LEADER = 1 << 17,
-    CLIENT_CHECKSUM = 1 << 18,
-    CLIENT_LEAVE = 1 << 19,
-    CLIENT_JOIN = 1 << 20
-};
+constexpr int CLIENT_READY = 1 << 16;
+constexpr int CLIENT_LEADER = 1 << 17;
+constexpr int CLIENT_CHECKSUM = 1 << 18;
+constexpr int CLIENT_LEAVE = 1 << 19;
+constexpr int CLIENT_JOIN = 1 << 20;
 
-enum { ALLOWS_REPEATED_WRITES = 1, ALLOWS_EARLY_FAULTS = 2, ALLOWS_COPIED_CLIENT = 4 };
+constexpr int ALLOWS_REPEATED_WRITES = 1;
+constexpr int ALLOWS_EARLY_FAULTS = 2;
+constexpr int ALLOWS_COPIED_CLIENT = 4;
 
 struct description_entry {
     const char *section, *key, *value; /* The first section has an empty name. */

@@ -21,11 +21,9 @@
 
 static const char *const system_paths[] = {"/usr",  "/lib", "/lib64",          "/bin",
                                            "/sbin", "/nix", "/etc/ld.so.cache"};
-enum {
-    SYSTEM_PATH_COUNT = sizeof system_paths / sizeof system_paths[0],
-    EXPANDED_SIZE = 2 * DESCRIPTION_SIZE_MAX,
-    LONG_PATH_SIZE = 2 * PATH_MAX
-};
+constexpr int SYSTEM_PATH_COUNT = sizeof system_paths / sizeof system_paths[0];
+constexpr int EXPANDED_SIZE = 2 * DESCRIPTION_SIZE_MAX;
+constexpr int LONG_PATH_SIZE = 2 * PATH_MAX;
 
 struct launch {
     const struct server_description *description;
@@ -124,7 +122,8 @@ static void search_path(const struct launch *l, const char *name, char out[LONG_
             const char *colon = strchr(at, ':');
             snprintf(directory, sizeof directory, "%.*s", (int)strcspn(at, ":"), at);
             at = colon != nullptr ? colon + 1 : nullptr;
-            if (directory[0] != '/' && realpath(directory[0] != 0 ? directory : ".", here) == nullptr)
+            if (directory[0] != '/' &&
+                realpath(directory[0] != 0 ? directory : ".", here) == nullptr)
                 continue;
             snprintf(path, sizeof path, "%s/%.*s", directory[0] == '/' ? directory : here,
                      NAME_MAX + 1, name);
@@ -263,7 +262,7 @@ static char *take_word(char **rest) {
 
 static bool add_words(struct launch *l, char *rest, uint32_t line) {
     const char *defaults[] = {"HOME=/", "TZ=UTC", "PYTHONDONTWRITEBYTECODE=1", ("PYTHONPATH=" SDK)};
-    enum { DEFAULT_COUNT = sizeof defaults / sizeof defaults[0] };
+    constexpr int DEFAULT_COUNT = sizeof defaults / sizeof defaults[0];
     bool has_program = false;
     for (rest += strspn(rest, " \t"); *rest != 0;) {
         char path[LONG_PATH_SIZE];

@@ -7,7 +7,9 @@
 
 #include "base/common/panic_text.h"
 
-enum { FIRST_LINES = 15, CAUSE_LINES = 20, LAST_LINES = 20 };
+constexpr int FIRST_LINES = 15;
+constexpr int CAUSE_LINES = 20;
+constexpr int LAST_LINES = 20;
 static_assert(CAUSE_LINES + 1 + LAST_LINES < PRINTED_LINES_SHOWN, "a report has room for them");
 
 bool server_output_is_complete;
@@ -113,7 +115,7 @@ static void drop_lines(struct server_output *o) {
 }
 
 static void store_line(struct server_output *o, const char *line) {
-    enum { BYTES_MAX = 256 * PRINTED_LINE_SIZE };
+    constexpr int BYTES_MAX = 256 * PRINTED_LINE_SIZE;
     if (o->lines.size > (server_output_is_complete ? ARENA_BYTES_MAX / 2 : BYTES_MAX))
         drop_lines(o);
     o->last_at = o->lines.size;
@@ -165,7 +167,7 @@ static void add_omission(struct text *t, uint64_t count) {
 }
 
 void server_output_add_lines(const struct server_output *o, const char *headline, struct text *t) {
-    enum { UNCUT_MAX = 200 };
+    constexpr int UNCUT_MAX = 200;
     const bool has_cause =
         strlen(headline) < UNCUT_MAX && strstr(headline, o->headline.text) != nullptr;
     const char *line = (const char *)o->lines.bytes;
@@ -200,7 +202,7 @@ void server_output_print_start(const struct server_output *o, FILE *out) {
 
 /* Skip words with digits, because they differ between runs. */
 static void add_steady_words(struct text *t, const char *before, const char *at) {
-    enum { WORDS_MAX = 10 };
+    constexpr int WORDS_MAX = 10;
     static const char separators[] = " \t\"'|,:;=()[]{}";
     for (uint32_t count = 0; count < WORDS_MAX && *(at += strspn(at, separators)) != 0;) {
         const size_t length = strcspn(at, separators);

@@ -14,7 +14,7 @@ void server_withheld_note(struct server_withheld *w, const char *name, uint64_t 
 }
 
 static size_t count_recent(const struct server_withheld *w, uint64_t from_us) {
-    enum { RECENT_MAX = 4 };
+    constexpr int RECENT_MAX = 4;
     size_t count = 0;
     while (count < w->count && count < RECENT_MAX && w->names[count].time_us >= from_us) count++;
     return count;
@@ -40,7 +40,7 @@ void server_withheld_add_recent(const struct server_withheld *w, uint64_t from_u
 
 void server_withheld_add_earlier(const struct server_withheld *w, uint64_t from_us,
                                  const char *before, struct text *t) {
-    enum { LIST_LENGTH = 120 };
+    constexpr int LIST_LENGTH = 120;
     const size_t first = count_recent(w, from_us);
     for (size_t i = first, list_at = 0; i < w->count; i++) {
         const bool begins = i == first || t->length - list_at > LIST_LENGTH;

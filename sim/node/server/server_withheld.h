@@ -6,11 +6,9 @@
 
 #include "base/common/text.h"
 
-enum {
-    WITHHELD_MAX = 12,
-    WITHHELD_NAME_SIZE = 80,
-    WITHHELD_TEXT_SIZE = WITHHELD_MAX * (WITHHELD_NAME_SIZE + 64)
-};
+constexpr int WITHHELD_MAX = 12;
+constexpr int WITHHELD_NAME_SIZE = 80;
+constexpr int WITHHELD_TEXT_SIZE = WITHHELD_MAX * (WITHHELD_NAME_SIZE + 64);
 
 struct server_withheld {
     struct withheld_name {

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { NAME_SIZE = 400 };
+constexpr int NAME_SIZE = 400;
 
 /* The prefixes are separated by spaces. */
 static bool starts_with_any(const char *text, const char *prefixes) {
@@ -103,7 +103,8 @@ static bool read_rust(const char *line, struct stack_frame *f) {
     char text[NAME_SIZE], name[NAME_SIZE];
     if (line[0] != ' ' || sscanf(line, " %*[0-9]: %399[^\n]", text) != 1) return false;
     char *path = text;
-    if (strncmp(path, "0x", 2) == 0 && strstr(path, " - ") != nullptr) path = strstr(path, " - ") + 3;
+    if (strncmp(path, "0x", 2) == 0 && strstr(path, " - ") != nullptr)
+        path = strstr(path, " - ") + 3;
     /* "<kv::Raft as kv::Store>::apply" becomes "kv::Raft::apply". */
     char *method = path[0] == '<' ? strstr(path, ">::") : nullptr, *trait = strstr(path, " as ");
     if (method != nullptr) {
@@ -115,7 +116,7 @@ static bool read_rust(const char *line, struct stack_frame *f) {
     copy_outside(name, path, strlen(path), '<', '>');
     char *end = strstr(name, "::{");
     if (end != nullptr) *end = 0;
-    enum { HASH_LENGTH = sizeof "::h0123456789abcdef" - 1 };
+    constexpr int HASH_LENGTH = sizeof "::h0123456789abcdef" - 1;
     end = name + strlen(name);
     if (end - name > HASH_LENGTH && strncmp(end - HASH_LENGTH, "::h", 3) == 0 &&
         strspn(end - HASH_LENGTH + 3, "0123456789abcdef") == HASH_LENGTH - 3)
@@ -131,8 +132,9 @@ static bool read_rust(const char *line, struct stack_frame *f) {
 
 bool stack_frame_read_panic(const char *line, struct stack_frame *out) {
     char path[NAME_SIZE], number[12];
-    const char *place =
-        strncmp(line, "thread '", strlen("thread '")) == 0 ? strstr(line, " panicked at ") : nullptr;
+    const char *place = strncmp(line, "thread '", strlen("thread '")) == 0
+                            ? strstr(line, " panicked at ")
+                            : nullptr;
     if (place == nullptr || sscanf(place, " panicked at %399[^: ]:%11[0-9]", path, number) != 2)
         return false;
     *out = (struct stack_frame){FRAME_RUST, .is_generic = true};

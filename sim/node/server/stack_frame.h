@@ -10,7 +10,8 @@
 #ifndef STACK_FRAME_H
 #define STACK_FRAME_H
 
-enum { FRAME_FUNCTION_SIZE = 60, FRAME_PLACE_SIZE = 48 };
+constexpr int FRAME_FUNCTION_SIZE = 60;
+constexpr int FRAME_PLACE_SIZE = 48;
 
 struct stack_frame {
     enum frame_language { FRAME_PYTHON, FRAME_GO, FRAME_JAVA, FRAME_RUST } language;

@@ -8,7 +8,10 @@
 #include "base/os/subprocess.h"
 #include "server_output.h"
 
-enum { GROUPS_MAX = 64, GROUPS_SHOWN = 8, FRAMES_SHOWN = 3, STATE_SIZE = 40 };
+constexpr int GROUPS_MAX = 64;
+constexpr int GROUPS_SHOWN = 8;
+constexpr int FRAMES_SHOWN = 3;
+constexpr int STATE_SIZE = 40;
 
 struct thread_group {
     char state[STATE_SIZE];
@@ -111,7 +114,7 @@ static uint64_t run_copy(struct server_process *p, enum link_event event, struct
 
 /* A runtime may sleep while it stops its threads. */
 static void dump_copy(struct server_process *p, struct thread_dump *d) {
-    enum { WAKES_MAX = 20 };
+    constexpr int WAKES_MAX = 20;
     struct server_link *link = p->link;
     const uint64_t until_us = link->now_us + MOMENT_US;
     link->schedule = (struct host_schedule){0};

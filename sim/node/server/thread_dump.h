@@ -9,7 +9,7 @@
 #include "base/common/text.h"
 #include "server_process.h"
 
-enum { THREAD_DUMP_TEXT_SIZE = 4096 };
+constexpr int THREAD_DUMP_TEXT_SIZE = 4096;
 
 /* Adds a line for each group of threads with the same stack, after a line break. Those that wait for a lock come first.
  * REQUIRES: the process waits for an event. */

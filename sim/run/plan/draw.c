@@ -114,7 +114,7 @@ void draw_features(struct draw *d) {
         CHOICE_CLIENT_STAY, CHOICE_RENEW,    CHOICE_CLIENT_READ,     CHOICE_CLIENT_PAUSE};
     for (size_t i = 0; i < sizeof requests / sizeof requests[0]; i++) draw_rate(d, requests[i]);
     set_percent(d, CHOICE_CLIENT_AHEAD, 5);
-    enum { CHUNKS_MAX = 8 };
+    constexpr int CHUNKS_MAX = 8;
     uint32_t room = CONFIG_NODES_MAX - d->config->nodes;
     d->config->spares = between(d, 0, room < SPARES_MAX ? room : SPARES_MAX);
     d->config->reserve = between(d, 0, d->config->spares);

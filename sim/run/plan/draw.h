@@ -5,9 +5,10 @@
 
 #include "profile_request.h"
 
-enum { MS = 1000, SPARES_MAX = 3 };
+constexpr int MS = 1000;
+constexpr int SPARES_MAX = 3;
 /* The lengths of the kinds suit clusters of up to this size. */
-enum { DRAW_TUNED_NODES = 5 };
+constexpr int DRAW_TUNED_NODES = 5;
 
 struct draw {
     uint64_t random;

@@ -39,7 +39,7 @@ static void draw_declared_faults(struct draw *d, const struct node_impl *impl) {
 /* Range syncs only add outcomes to a power loss, so every seed has them. The other two may break a node
  * at once, and would then hide its other bugs. */
 static void draw_file_calls(struct draw *d, const struct node_impl *impl) {
-    enum { ORDERS = 999 };
+    constexpr int ORDERS = 999;
     if (!node_has_tasks(impl) && !machine_is_threaded(node_machine(impl))) return;
     d->config->range_syncs = 1;
     if (coin(d)) d->config->directory_order = between(d, 1, ORDERS);

@@ -2,7 +2,7 @@
  * Where that is broken no leader lasts, and a correct node would be reported for a stall. */
 #include "fit.h"
 
-enum { LEAST_MAX_US = 40 * 1000 * 1000 };
+constexpr int LEAST_MAX_US = 40 * 1000 * 1000;
 
 static uint32_t limited(uint64_t us, uint32_t most) { return us < most ? (uint32_t)us : most; }
 

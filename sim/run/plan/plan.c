@@ -6,10 +6,10 @@
 #include "draw.h"
 #include "fit.h"
 
-enum { KNOB_MAX = 255 };
+constexpr int KNOB_MAX = 255;
 
 /* The later bytes of a plan belong to the node's options, so the later settings can have no knob. */
-enum { SETTING_KNOBS = PLAN_OPTIONS_FIRST };
+constexpr int SETTING_KNOBS = PLAN_OPTIONS_FIRST;
 
 /* `off` percent of a knob's values, the lowest ones, mean 0. The others run from `low` to `high`, and
  * each doubling gets as many of them, unless the knob is linear. */
@@ -38,7 +38,7 @@ static uint32_t knob_value(struct knob k, uint8_t byte) {
 
 /* Most bugs need three nodes, and those of smaller clusters show in their first runs. */
 uint32_t plan_cluster_size(uint32_t fraction, uint32_t min, uint32_t max) {
-    enum { SMALL_SHARE = (PLAN_FRACTION_MAX + 1) / 20 };
+    constexpr int SMALL_SHARE = (PLAN_FRACTION_MAX + 1) / 20;
     if (min >= PLAN_USUAL_NODES || max < PLAN_USUAL_NODES) return interpolate(fraction, min, max);
     uint32_t small = (PLAN_USUAL_NODES - min) * SMALL_SHARE;
     if (fraction < small) return min + fraction / SMALL_SHARE;
@@ -151,7 +151,9 @@ static uint32_t at_most(uint32_t value, uint32_t most) { return value < most ? v
  * see few elections, and a step among 63 nodes costs several times as much. */
 static uint32_t setting_value(uint32_t index, uint8_t byte, const struct plan_limits *limits,
                               const struct cluster_config *c) {
-    enum { LATE_COMPACTION_FROM = 208, FAST_CLIENTS_BELOW = 16, ALL_IDS_FROM = 248 };
+    constexpr int LATE_COMPACTION_FROM = 208;
+    constexpr int FAST_CLIENTS_BELOW = 16;
+    constexpr int ALL_IDS_FROM = 248;
     uint32_t value = knob_value(setting_knobs[index], byte);
     switch (index) {
     case INDEX(nodes): return plan_cluster_size(value, limits->nodes_min, limits->nodes_max);

@@ -12,10 +12,12 @@
 #include "node/catalog/declared_options.h"
 
 /* The last knobs of the settings are those of the node's options. Only stored inputs of the fuzzer turn them. */
-enum { PLAN_SETTINGS_MAX = 64, PLAN_OPTIONS_FIRST = PLAN_SETTINGS_MAX - DECLARED_OPTIONS_KNOBS };
+constexpr int PLAN_SETTINGS_MAX = 64;
+constexpr int PLAN_OPTIONS_FIRST = PLAN_SETTINGS_MAX - DECLARED_OPTIONS_KNOBS;
 
 /* An input of the fuzzer has room for so many rates. Only the first PLAN_LABELS labels may have a knob. */
-enum { PLAN_RATES_MAX = 128, PLAN_LABELS = CHOICE_LATE_WARM_UP + 1 };
+constexpr int PLAN_RATES_MAX = 128;
+constexpr int PLAN_LABELS = CHOICE_LATE_WARM_UP + 1;
 static_assert(PLAN_LABELS <= PLAN_RATES_MAX, "each knob has its byte");
 
 /* A phase begins at a step, restarts the random source, and may change some probabilities. A run is
@@ -58,7 +60,8 @@ void plan_apply(const struct plan *plan, const struct plan_limits *limits,
                 struct cluster_config *config, struct choice_probabilities *probabilities);
 /* Maps a fraction to a number of voters from `min` to `max`. If the range also has larger clusters,
  * those of one and of two nodes get a twentieth of the fractions each. */
-enum { PLAN_FRACTION_MAX = 0xffff, PLAN_USUAL_NODES = 3 };
+constexpr int PLAN_FRACTION_MAX = 0xffff;
+constexpr int PLAN_USUAL_NODES = 3;
 uint32_t plan_cluster_size(uint32_t fraction, uint32_t min, uint32_t max);
 
 #endif

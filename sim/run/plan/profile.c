@@ -25,7 +25,7 @@ static void draw_kind(struct draw *d, uint64_t seed) {
 /* A state that one mix of faults builds up, such as a long log on an isolated node, often breaks
  * something only under another mix. Each phase begins in an equal share of the run. */
 static void draw_phases(struct draw *d, struct plan *plan) {
-    enum { PHASES_MAX = 3 };
+    constexpr int PHASES_MAX = 3;
     uint32_t count = between(d, 1, PHASES_MAX), share = plan->steps / (count + 1);
     for (uint32_t i = 0; i < count && share > 0; i++) {
         uint32_t step = share / 2 + i * share + between(d, 0, share - 1);

@@ -13,7 +13,7 @@
 #include "base/common/coverage_point.h"
 #include "profile_request.h"
 
-enum { KIND_AIM_MAX = 3 };
+constexpr int KIND_AIM_MAX = 3;
 struct draw;
 
 struct profile_row {

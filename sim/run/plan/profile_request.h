@@ -38,7 +38,9 @@ enum profile {
 
 /* The default range of the steps of a run. With it, a kind may choose its own length, of at most
  * PROFILE_LOAD_LENGTH times the maximum. Any other request is followed exactly. */
-enum { PROFILE_STEPS_MIN = 250, PROFILE_STEPS_MAX = 2000, PROFILE_LOAD_LENGTH = 4 };
+constexpr int PROFILE_STEPS_MIN = 250;
+constexpr int PROFILE_STEPS_MAX = 2000;
+constexpr int PROFILE_LOAD_LENGTH = 4;
 
 struct profile_request {
     enum profile profile;

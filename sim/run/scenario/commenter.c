@@ -12,7 +12,7 @@
 
 typedef unsigned long long ull; /* For printf. */
 
-enum { COMMENT_SIZE = 2048 };
+constexpr int COMMENT_SIZE = 2048;
 
 /* Adds the words to what the comment of the statement already says. */
 static void extend_comment(struct commenter *n, size_t position, const char *words) {
@@ -28,7 +28,7 @@ static void extend_comment(struct commenter *n, size_t position, const char *wor
 
 /* ---- the notes of one statement ---- */
 
-enum { NOTES_BEFORE_GAP = COMMENTER_NOTES_MAX / 2 };
+constexpr int NOTES_BEFORE_GAP = COMMENTER_NOTES_MAX / 2;
 
 static void remove_note(struct commenter *n, uint32_t position) {
     n->note_count--;
@@ -103,7 +103,7 @@ static void write_notes(struct commenter *n) {
 /* ---- what is worth a note ---- */
 
 /* A command of at most this size is one of the usual ones (payload.c). */
-enum { SMALL_COMMAND_MAX = 64 };
+constexpr int SMALL_COMMAND_MAX = 64;
 
 /* No statement shows the size of a command, unless the scenario sets that of all. */
 static void note_size(struct commenter *n, const struct cluster *c, const struct action *a) {

@@ -12,7 +12,8 @@
 #include "base/common/text.h"
 #include "scenario_play.h"
 
-enum { COMMENTER_NOTES_MAX = 8, COMMENTER_NOTE_SIZE = 160 };
+constexpr int COMMENTER_NOTES_MAX = 8;
+constexpr int COMMENTER_NOTE_SIZE = 160;
 
 /* An observer of a play of that scenario. */
 struct commenter {

@@ -322,7 +322,7 @@ static void move_to_head(struct scenario *s, size_t first) {
 
 /* In the liveness phase time passes by itself, and clients are as busy as before. */
 static void add_liveness_settings(struct scenario *s, const struct cluster_config *config) {
-    enum { TWO_THIRDS_US = 2000000 / 3 }; /* As in setup.c. */
+    constexpr int TWO_THIRDS_US = 2000000 / 3; /* As in setup.c. */
     static const char *const names[] = {"latency",       "sync-time", "compact-after", "retry",
                                         "liveness-load", "wall-jump", "final-requests"};
     size_t first = s->statement_count;

@@ -45,7 +45,7 @@ static bool shows_applied(const struct cluster *c) {
 }
 
 static void add_node(struct text *out, const struct cluster *c, node_id id, enum level level) {
-    enum { RUNS_SHOWN = 6 };
+    constexpr int RUNS_SHOWN = 6;
     const struct process *p = &c->processes[id];
     const struct node_view *v = cluster_view(c, id);
     if (level == LEVEL_CALLS) {

@@ -30,8 +30,8 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->enforced = options->enforced | (is_foreign ? guarantee_bit(GUARANTEE_ORDERED_LINKS) : 0);
     p->is_reproducer = scenario_is_reproducer(scenario);
     p->is_regression_test = scenario_is_regression_test(scenario);
-    p->is_portable =
-        scenario_find(scenario, FORM_SETUP) != nullptr || scenario_find(scenario, FORM_FOUND) != nullptr;
+    p->is_portable = scenario_find(scenario, FORM_SETUP) != nullptr ||
+                     scenario_find(scenario, FORM_FOUND) != nullptr;
     p->is_varied = options->is_varied || variation_is_wanted(scenario, options->seed);
     if (p->is_varied) variation_reseed(simulator->cluster->impl, options->seed, config);
     p->has_ended = p->has_totals = false;
@@ -172,7 +172,7 @@ static bool acts_after_syncs(struct player *p, node_id id) {
  * pass. Its syncs then complete, and the ticks are repeated. A reproducer gets only one round, because
  * it states each round of its run, and one more would change that run. */
 static void repeat_ticks(struct player *p, struct action *a) {
-    enum { ROUNDS_MAX = 8 }; /* A node that never acts may sync on every tick. */
+    constexpr int ROUNDS_MAX = 8; /* A node that never acts may sync on every tick. */
     const struct cluster *c = p->simulator->cluster;
     const struct process *process = &c->processes[a->node];
     if (p->is_reproducer || p->setup.settings.is_disk_manual) return;
@@ -222,7 +222,7 @@ enum action_status player_time_out(struct player *p, node_id id) {
     const struct node_view before = process->view, *now = &process->view;
     if (!node_facts(c->impl)->has_own_timers || c->level < LEVEL_ROLE || !process->is_alive)
         return player_act(p, &(struct action){.type = ACTION_TIMEOUT, .node = id});
-    enum { FIRINGS_MAX = 256 }; /* Timers that are overdue do not advance the clock. */
+    constexpr int FIRINGS_MAX = 256; /* Timers that are overdue do not advance the clock. */
     const uint64_t first_us = c->driver->event_clocks(c, id).monotonic_us;
     for (uint64_t from_us = first_us, count = 0; count < FIRINGS_MAX; count++) {
         enum action_status status =

@@ -51,7 +51,7 @@ struct play_options {
     /* Measures the heap of this process; nullptr: it cannot, or an observer also allocates. */
     uint64_t (*allocated_bytes)(void);
 };
-enum { PLAY_EVENTS_MAX = 100 * 1000 * 1000 };
+constexpr int PLAY_EVENTS_MAX = 100 * 1000 * 1000;
 
 struct play_result {
     enum play_outcome outcome;
@@ -65,7 +65,7 @@ struct play_result {
     size_t broken_at; /* The first statement that broke a guarantee. */
 };
 
-enum { PLAYER_KV_NAMES_MAX = CLIENT_HISTORY_COMMANDS_MAX + CLIENT_HISTORY_READS_MAX };
+constexpr int PLAYER_KV_NAMES_MAX = CLIENT_HISTORY_COMMANDS_MAX + CLIENT_HISTORY_READS_MAX;
 
 /* REQUIRES: the simulator has the implementation under test. */
 struct player {

@@ -80,7 +80,7 @@ static void await_name(struct player *p, node_id id, uint64_t time_us) {
 /* Nothing shows which timer starts an election, so they fire until the node forgets its leader, or has
  * lived through its longest timeout. */
 static void hasten(struct player *p, node_id id) {
-    enum { FIRINGS_MAX = 64 };
+    constexpr int FIRINGS_MAX = 64;
     const struct cluster *c = p->simulator->cluster;
     const node_id before = leader_named_by(c, id).id;
     const uint64_t end_us = c->driver->event_clocks(c, id).monotonic_us + c->config.election_us_max;
@@ -93,7 +93,7 @@ static void hasten(struct player *p, node_id id) {
 /* An executable needs its timers to start, and to stop being sticky. In mode manual, each peer therefore gets those
  * that are due within a heartbeat interval. */
 static void let_peers_run(struct player *p, node_id id) {
-    enum { FIRINGS_MAX = 64 };
+    constexpr int FIRINGS_MAX = 64;
     const struct cluster *c = p->simulator->cluster;
     if (!c->is_manual || !node_facts(c->impl)->has_kernel) return;
     FOR_EACH_NODE (peer, running_peers(c, id)) {
@@ -108,7 +108,7 @@ static void let_peers_run(struct player *p, node_id id) {
 /* A server repeats the packets that start_election() drops. Its leader is asked for a transfer instead,
  * or is paused until the followers are no longer sticky. A setup phase allows neither. */
 static const char *elect_by_name(struct player *p, node_id id) {
-    enum { ROUND = 4 };
+    constexpr int ROUND = 4;
     const struct cluster *c = p->simulator->cluster;
     for (int attempt = 0; !p->has_ended && named_leader(c) != id; attempt++) {
         const node_id rival = c->setup_awaits == 0 ? named_leader(c) : 0;

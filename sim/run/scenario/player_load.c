@@ -8,7 +8,7 @@
 #include "player_settle.h"
 
 /* Its number is above those of sessions and of named commands (client_history.c). */
-enum { LOAD_CLIENT = 99 };
+constexpr int LOAD_CLIENT = 99;
 
 static bool may_take_snapshot(const struct cluster *c, node_id id) {
     if (!c->processes[id].is_alive) return false;

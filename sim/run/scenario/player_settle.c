@@ -69,7 +69,7 @@ bool player_next_settling(struct player *p, const struct settling *g, struct act
 }
 
 const char *player_settle(struct player *p, node_set nodes, const struct statement *until) {
-    enum { ACTIONS_MAX = 100000 };
+    constexpr int ACTIONS_MAX = 100000;
     const struct settling g = {cluster_ids(p->simulator->cluster), nodes, .until = until};
     struct action next;
     for (uint32_t i = 0; i < ACTIONS_MAX && !p->has_ended; i++) {
@@ -77,5 +77,6 @@ const char *player_settle(struct player *p, node_set nodes, const struct stateme
         const bool delivers = next.type == ACTION_DELIVER;
         if (player_act(p, &next) != ACTION_OK && !delivers) return nullptr;
     }
-    return p->has_ended ? nullptr : "the cluster does not settle: messages keep causing new messages";
+    return p->has_ended ? nullptr
+                        : "the cluster does not settle: messages keep causing new messages";
 }

@@ -20,6 +20,6 @@ bool player_next_settling(struct player *p, const struct settling *g, struct act
 const char *player_settle(struct player *p, node_set nodes, const struct statement *until);
 
 /* The most timers that one `tick` fires. A call may time out only after dozens of heartbeats. */
-enum { PLAYER_TICKS_MAX = 200 };
+constexpr int PLAYER_TICKS_MAX = 200;
 
 #endif

@@ -24,7 +24,7 @@ enum {
 };
 
 /* Without `within`, `run until` waits long enough for dozens of elections. */
-enum { SCENARIO_WAIT_US = 10 * 1000 * 1000 };
+constexpr int SCENARIO_WAIT_US = 10 * 1000 * 1000;
 
 /* The beginning of a text of the scenario; 0: there is none. */
 typedef uint32_t text_id;
@@ -187,7 +187,7 @@ static inline text_id scenario_command(const struct scenario *s, const struct st
     return statement->item_count > 0 ? s->items[statement->item_first + i].name : statement->name;
 }
 /* Equal texts have the same bucket, so a table of names can chain them by it. */
-enum { SCENARIO_BUCKETS = 1024 };
+constexpr int SCENARIO_BUCKETS = 1024;
 uint32_t scenario_bucket(const struct scenario *s, text_id name);
 /* The first statement of that form; nullptr: there is none. */
 const struct statement *scenario_find(const struct scenario *s, enum form form);

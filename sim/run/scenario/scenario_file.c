@@ -14,7 +14,7 @@
 /* A part of a long line is shown around the column. */
 static void show_error(const char *path, const char *text, size_t size,
                        const struct scenario_error *e, FILE *out) {
-    enum { WIDTH = 100 };
+    constexpr int WIDTH = 100;
     struct text_lines l = text_lines_begin(text, size);
     while (l.number < e->line && text_lines_next(&l)) continue;
     const char *line = l.line;
@@ -87,7 +87,8 @@ bool scenario_load_text(const char *path, struct scenario *out, char **text, siz
     struct text t = text_begin(cause, sizeof cause);
     *text = text_file_read_bytes(path, SCENARIO_FILE_MAX, size, &t);
     const char *problem = *text == nullptr ? cause : problem_of(*text, *size);
-    if (*text == nullptr && errno == EISDIR) problem = "this directory contains no scenario (*.scn)";
+    if (*text == nullptr && errno == EISDIR)
+        problem = "this directory contains no scenario (*.scn)";
     const bool is_parsed = problem == nullptr && scenario_parse(*text, *size, out, &found);
     if (problem == nullptr && !(is_parsed && scenario_is_reproducer(out)) &&
         !text_file_is_utf8(*text, *size, &t))

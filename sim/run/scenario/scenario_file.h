@@ -6,7 +6,7 @@
 
 #include "scenario.h"
 
-enum { SCENARIO_FILE_MAX = 64 * 1024 * 1024 }; /* Bytes. */
+constexpr int SCENARIO_FILE_MAX = 64 * 1024 * 1024; /* Bytes. */
 
 /* False: the file cannot be read, or is no scenario. `errors` then gets the place, the error, the
  * expected words, and the line with a caret. There is nothing to free. */

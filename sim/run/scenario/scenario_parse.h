@@ -19,7 +19,7 @@ bool scenario_parse(const char *text, size_t size, struct scenario *out,
 
 /* Finds the statements that may have been meant at each error of the text (suggestion.h), if there are
  * any. That takes far longer than reading a line, so only errors that a person reads get them. */
-enum { SCENARIO_SUGGESTION_SIZE = 1400 };
+constexpr int SCENARIO_SUGGESTION_SIZE = 1400;
 struct scenario_suggestions {
     char items[SCENARIO_ERRORS_MAX][SCENARIO_SUGGESTION_SIZE];
 };

@@ -117,7 +117,8 @@ static void run_liveness(struct player *p, const struct statement *s) {
 static void fail(struct player *p, enum play_outcome outcome, const char *why) {
     if (p->options->is_lenient || (p->is_regression_test && outcome == PLAY_IMPOSSIBLE)) {
         p->result->skipped++;
-        if (p->options->played != nullptr) p->options->played[p->result->statement].is_skipped = true;
+        if (p->options->played != nullptr)
+            p->options->played[p->result->statement].is_skipped = true;
         return;
     }
     p->result->outcome = outcome;
@@ -131,7 +132,7 @@ static void fail(struct player *p, enum play_outcome outcome, const char *why) {
 
 /* Continues until the deadline of a leader that has committed its own removal. */
 static void await_handover(struct player *p) {
-    enum { ELECTIONS_MAX = 8 };
+    constexpr int ELECTIONS_MAX = 8;
     struct cluster *c = p->simulator->cluster;
     if (!checks_await_handover(p->simulator->checks)) return;
     player_act(p, &(struct action){.type = ACTION_HEAL});
@@ -277,8 +278,8 @@ static const char *act_once(struct player *p, const struct statement *written) {
 static const char *act_for_each_command(struct player *p, const struct statement *written) {
     struct command_cursor at = {0};
     const char *problem = nullptr;
-    for (text_id name;
-         problem == nullptr && !p->has_ended && (name = player_next_command(p, written, &at)) != 0;) {
+    for (text_id name; problem == nullptr && !p->has_ended &&
+                       (name = player_next_command(p, written, &at)) != 0;) {
         const struct statement one = player_for_command(written, name);
         problem = act_once(p, &one);
     }

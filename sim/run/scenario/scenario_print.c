@@ -13,7 +13,8 @@
 /* ---- a statement ---- */
 
 static const struct argument *argument_at(const char *element) {
-    return isupper((unsigned char)*element) ? argument_find(element, strcspn(element, " ]")) : nullptr;
+    return isupper((unsigned char)*element) ? argument_find(element, strcspn(element, " ]"))
+                                            : nullptr;
 }
 
 /* True if an argument of the optional part at `pattern` is given. */
@@ -91,7 +92,7 @@ static bool is_statement(const struct statement *s) {
 /* The width of the statements from `first` on whose comments stand below each other; at least 1.
  * The comment of a long statement stands behind it. */
 static int column_of(const struct scenario *s, size_t first) {
-    enum { WIDTH_MAX = 60 };
+    constexpr int WIDTH_MAX = 60;
     char line[SCENARIO_LINE_MAX + 100];
     int width = 1;
     for (size_t i = first; i < s->statement_count; i++) {

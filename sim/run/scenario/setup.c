@@ -23,7 +23,7 @@ static void set_shares(const struct scenario *scenario, const struct statement *
 /* The probabilities alone: the file says all else. */
 static void draw_swarm_rates(const struct cluster_config *config, uint64_t seed,
                              struct choice_probabilities *probabilities) {
-    enum { LOG_MAX = 256 }; /* Only for settings that are thrown away. */
+    constexpr int LOG_MAX = 256; /* Only for settings that are thrown away. */
     struct cluster_config drawn;
     struct profile_request request = {.profile = PROFILE_SWARM,
                                       .nodes_min = config->nodes,
@@ -44,7 +44,7 @@ static void leave_to_lines(struct choice_probabilities *probabilities) {
 
 static void set_workload(const struct statement *s, struct cluster_config *config) {
     /* The time between two commands of a client is drawn from one to two times `client_us`. */
-    enum { TWO_THIRDS_US = 2000000 / 3 };
+    constexpr int TWO_THIRDS_US = 2000000 / 3;
     config->client_us = (uint32_t)(TWO_THIRDS_US / s->rate);
     config->clients = (uint32_t)s->count;
 }

@@ -17,7 +17,7 @@ struct capability {
     enum coverage_point successes[2]; /* Either counter is evidence. */
 };
 
-enum { CAPABILITY_COUNT = 8 };
+constexpr int CAPABILITY_COUNT = 8;
 extern const struct capability capability_table[CAPABILITY_COUNT];
 
 /* A fault that only a node with this capability of host.h gets. The list ends with a 0. */

@@ -11,7 +11,8 @@ static const struct call {
     uint32_t waits;
 } calls[] = {
     {ACTION_FAIL_WRITE, 4}, {ACTION_FAIL_SYNC, 4}, {ACTION_FAIL_READ, 1}, {ACTION_FULL, 8}};
-enum { CALL_COUNT = sizeof calls / sizeof calls[0], ERROR_COUNT = 2 * CALL_COUNT };
+constexpr int CALL_COUNT = sizeof calls / sizeof calls[0];
+constexpr int ERROR_COUNT = 2 * CALL_COUNT;
 
 bool error_series_begin(struct error_series *s, struct cluster *c) {
     if (!node_facts(c->impl)->has_kernel || c->config.file_errors == 0 || c->config.client_us == 0)
@@ -79,7 +80,7 @@ static bool has_error_ended(const struct error_series *s, const struct cluster *
 /* A follower may refuse every request, but it stores what the cluster writes. The first success may be that of a request
  * from before the error. */
 static bool serves_again(struct error_series *s, const struct cluster *c) {
-    enum { WRITES_MIN = 2 };
+    constexpr int WRITES_MIN = 2;
     if (s->node == 0) return c->kv->write_count >= s->write_count + WRITES_MIN;
     const uint64_t file_changes = files_last(c->disk_driver->files(c, s->node));
     if (!c->processes[s->node].is_alive) s->write_count = c->kv->write_count;

@@ -24,7 +24,7 @@ enum phase_id {
 /* The fault phase also ends after this many events for each step that it was to have: otherwise
  * faults that keep all nodes from taking steps could continue forever. 100,000 seeds of 1 to 9 nodes
  * need up to 35. */
-enum { RUN_FAULT_EVENTS = 100 };
+constexpr int RUN_FAULT_EVENTS = 100;
 
 /* A run begins with all fields 0. */
 struct phase {

@@ -106,7 +106,7 @@ static bool is_same_run(const char *path, const struct saved_run *a) {
 
 bool saved_run_path(const char *directory, const char *stem, const struct saved_run *a, char *path,
                     size_t size, struct saved_run_error *error) {
-    enum { TRIES_MAX = 1000 };
+    constexpr int TRIES_MAX = 1000;
     static const struct store_name names[] = {
         {".run", STORE_SAVED_RUN}, {".scn", STORE_SCENARIO}, {".html", STORE_REPORT}, {0}};
     for (int i = 1; i <= TRIES_MAX; i++) {
@@ -175,8 +175,8 @@ static bool slurp(struct reader *r) {
     }
     snprintf(r->error->text, sizeof r->error->text, "cannot read %s: %s", r->path,
              r->text == nullptr || r->size >= limit ? "it is too large"
-             : errno == EISDIR                   ? "it is a directory"
-                                                 : "corrupt or truncated");
+             : errno == EISDIR                      ? "it is a directory"
+                                                    : "corrupt or truncated");
     free(r->text);
     return false;
 }

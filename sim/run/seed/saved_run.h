@@ -39,7 +39,8 @@
 #include "node/catalog/node_name.h"
 #include "run.h"
 
-enum { SAVED_RUN_VERSION = 1, SAVED_RUN_BYTES_VERSION = 3 };
+constexpr int SAVED_RUN_VERSION = 1;
+constexpr int SAVED_RUN_BYTES_VERSION = 3;
 
 struct saved_run {
     char build[64];

@@ -8,7 +8,8 @@
 
 #include "cluster/world/cluster.h"
 
-enum { SEQUENCE_COUNT = 5, SEQUENCE_LENGTH_MAX = 4 };
+constexpr int SEQUENCE_COUNT = 5;
+constexpr int SEQUENCE_LENGTH_MAX = 4;
 
 /* The nodes and the entry that the conditions so far were about. */
 struct sequence_binding {

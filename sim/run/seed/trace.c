@@ -11,7 +11,11 @@
 typedef unsigned long long ull; /* For printf. */
 
 /* Five nodes fit into a line, and so do most actions with what they caused. */
-enum { LINE_WIDTH = 114, LINE_INDENT = 19, CELL_WIDTH = 19, CELLS_IN_LINE = 5, WORDS_MAX = 1024 };
+constexpr int LINE_WIDTH = 114;
+constexpr int LINE_INDENT = 19;
+constexpr int CELL_WIDTH = 19;
+constexpr int CELLS_IN_LINE = 5;
+constexpr int WORDS_MAX = 1024;
 
 /* ---- the nodes ---- */
 

@@ -20,7 +20,8 @@
 #include "check/describe/run_history.h"
 #include "cluster/engine/engine.h"
 
-enum { TRACE_LINE_MAX = 8192, TRACE_LAST_MAX = 1000 };
+constexpr int TRACE_LINE_MAX = 8192;
+constexpr int TRACE_LAST_MAX = 1000;
 
 enum trace_format {
     TRACE_TEXT,  /* A value that changed is marked with a '*'. */

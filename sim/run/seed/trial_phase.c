@@ -57,7 +57,7 @@ static bool read_absent_key(struct trial_phase *t, enum kv_type type) {
 
 /* Isolates the node, and measures the time until another acknowledges a put. */
 static bool measure_failover(struct trial_phase *t, node_id away) {
-    enum { PUTS_PER_TIMEOUT = 4 };
+    constexpr int PUTS_PER_TIMEOUT = 4;
     struct cluster *c = t->cluster;
     const node_set others = cluster_ids(c) & ~node_bit(away);
     const uint64_t from_us = c->clock_us, timeout_us = c->config.election_us_min;

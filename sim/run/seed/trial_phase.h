@@ -6,7 +6,7 @@
 #include "cluster/world/cluster.h"
 
 /* The phase waits for a new leader for at most so many election timeouts, and for a read half as long. */
-enum { TRIAL_TIMEOUTS_MAX = 30 };
+constexpr int TRIAL_TIMEOUTS_MAX = 30;
 
 struct trial_phase {
     struct cluster *cluster;

@@ -8,7 +8,10 @@
 #include "cluster/engine/engine.h"
 #include "run/plan/profile.h"
 
-enum { STEPS = 10000, STEPS_BETWEEN = 250, TIMINGS = 5, BYTES_MAX = 4 << 20 };
+constexpr int STEPS = 10000;
+constexpr int STEPS_BETWEEN = 250;
+constexpr int TIMINGS = 5;
+constexpr int BYTES_MAX = 4 << 20;
 
 static unsigned char data[BYTES_MAX];
 
@@ -80,7 +83,8 @@ static void measure_seed(struct simulator *s, uint64_t seed, struct checkpoint_m
     for (uint64_t due = STEPS_BETWEEN; due <= STEPS; due += STEPS_BETWEEN) {
         while (s->cluster->steps < due)
             checks_observe(s->checks, s->cluster, cluster_step(s->cluster));
-        if (checks_violation(s->checks) != nullptr || checks_undecided(s->checks) != nullptr) return;
+        if (checks_violation(s->checks) != nullptr || checks_undecided(s->checks) != nullptr)
+            return;
         measure_best(s, &choices, m);
     }
 }

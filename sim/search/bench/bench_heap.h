@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-enum { HEAP_MAX = 4096 };
+constexpr int HEAP_MAX = 4096;
 
 struct heap_item {
     uint64_t due, sequence, payload;

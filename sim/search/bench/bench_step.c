@@ -13,13 +13,15 @@
 #include "cluster/engine/engine.h"
 #include "run/plan/profile.h"
 
-enum { STEPS_LONG = 20000, STEPS_SHORT = 500 };
+constexpr int STEPS_LONG = 20000;
+constexpr int STEPS_SHORT = 500;
 
 /* ---- the heap ---- */
 
 /* The nanoseconds of one pop and push with that many pending events. */
 static double measure_heap(uint32_t pending) {
-    enum { ITERATIONS = 200000, SPREAD = 10000 };
+    constexpr int ITERATIONS = 200000;
+    constexpr int SPREAD = 10000;
     static struct heap heap;
     uint64_t sum = 0; /* Uses every popped item, so that the compiler cannot leave pops out. */
     uint64_t random = 1, sequence = 0;
@@ -148,7 +150,8 @@ void step_measure(struct simulator *s, uint32_t nodes, bool quick, struct step_m
 }
 
 double step_measure_copy(size_t size) {
-    enum { ITERATIONS = 20000, NODES = 16 };
+    constexpr int ITERATIONS = 20000;
+    constexpr int NODES = 16;
     unsigned char *nodes = calloc(NODES, size);
     if (nodes == nullptr) return 0;
     double start = process_groups_cpu_seconds();

@@ -13,7 +13,7 @@
 
 #include "search/explore/explore.h"
 
-enum { SCHEDULE_TRANSITIONS_MAX = 50 * 1000 };
+constexpr int SCHEDULE_TRANSITIONS_MAX = 50 * 1000;
 
 /* The terms of the sum: the bounds of a search, and whether it uses pre-votes. */
 enum { SCHEDULE_PRE_VOTE = BOUND_COUNT, SCHEDULE_PARTS };

@@ -12,7 +12,7 @@
 
 #include "detect_trial.h"
 
-enum { DETECT_TRIALS_MAX = 1000 };
+constexpr int DETECT_TRIALS_MAX = 1000;
 
 struct detection {
     const struct detect_experiment *rows;

@@ -175,7 +175,7 @@ void detect_trial_free(struct detect_trial *t) {
 bool detect_trial_start(struct detect_trial *t, const struct detect_experiment *experiment,
                         uint32_t number, struct detect_sample samples[ORACLE_COUNT],
                         bool has_client) {
-    enum { SEEDS_SHIFT = 32 }; /* No trial uses this many seeds. */
+    constexpr int SEEDS_SHIFT = 32; /* No trial uses this many seeds. */
     bool is_campaign = experiment->method < PROFILE_COUNT;
     t->experiment = experiment;
     t->samples = samples;

@@ -49,7 +49,7 @@ bool fuzz_trial_poll(struct fuzz_trial *t) {
 }
 
 void fuzz_trial_stop(struct fuzz_trial *t) {
-    enum { OPEN_DIRECTORIES_MAX = 8 };
+    constexpr int OPEN_DIRECTORIES_MAX = 8;
     if (t->directory[0] == 0) return;
     for (int i = 0; i < FUZZER_TARGETS; i++) {
         fuzzer_stop(&t->fuzzers[i]);

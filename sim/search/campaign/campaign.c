@@ -31,7 +31,9 @@ struct campaign_state {
 
 /* Slices must be small enough to keep all workers busy to the end and to meet the time limit. */
 static uint64_t choose_slice_seeds(const struct campaign *c) {
-    enum { SLICE_STEPS = 200000, WORKER_SLICES = 8 }; /* A slice takes about a tenth of a second. */
+    /* A slice takes about a tenth of a second. */
+    constexpr int SLICE_STEPS = 200000;
+    constexpr int WORKER_SLICES = 8;
     uint64_t share = campaign_seeds(c) / ((uint64_t)c->workers * WORKER_SLICES);
     uint64_t short_enough = SLICE_STEPS / ((uint64_t)c->request.steps + 1);
     uint64_t seeds = share < short_enough ? share : short_enough;
@@ -270,7 +272,8 @@ static bool merge_slice(void *context, const void *state) {
 
 void campaign_run(const struct campaign *campaign, const struct campaign_watcher *watcher,
                   struct campaign_result *out) {
-    enum { WINDOW_SLICES = 4 }; /* A slow worker lets each of the others run a few slices ahead. */
+    constexpr int WINDOW_SLICES =
+        4; /* A slow worker lets each of the others run a few slices ahead. */
     static const double grace_seconds = 1; /* Enough for most slices that began in time. */
     assert(campaign->shard >= 1 && campaign->shard <= campaign->shards);
     uint64_t first = campaign->first + campaign->shard - 1;

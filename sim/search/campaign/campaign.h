@@ -24,7 +24,7 @@ struct slow_seed {
     uint64_t seed, steps;
     double seconds;
 };
-enum { CAMPAIGN_SLOW_SEEDS_MAX = 8 };
+constexpr int CAMPAIGN_SLOW_SEEDS_MAX = 8;
 
 struct campaign_result {
     struct tally tally;

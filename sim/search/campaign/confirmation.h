@@ -8,7 +8,7 @@
 
 #include "job.h"
 
-enum { CONFIRMATION_TEXT_SIZE = OUTCOME_SIGNATURE_MAX + 200 };
+constexpr int CONFIRMATION_TEXT_SIZE = OUTCOME_SIGNATURE_MAX + 200;
 
 /* False if each of the jobs needs a process of its own. Those without a scenario do not count. */
 bool jobs_share_process(const struct job *jobs, size_t count);

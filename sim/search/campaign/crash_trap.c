@@ -16,7 +16,7 @@
 #include "supervisor.h"
 
 static const int signals[] = {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGVTALRM};
-enum { SIGNAL_COUNT = sizeof signals / sizeof signals[0] };
+constexpr int SIGNAL_COUNT = sizeof signals / sizeof signals[0];
 
 static sigjmp_buf trap;
 

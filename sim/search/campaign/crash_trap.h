@@ -12,8 +12,8 @@
 #include "base/os/crash.h"
 #include "run/seed/run.h"
 
-enum { CRASH_TRAP_EXITED = 1000 }; /* Returned instead of a signal if a node called exit(). */
-enum { CRASH_TRAP_TICKS_PER_SECOND = 10 };
+constexpr int CRASH_TRAP_EXITED = 1000; /* Returned instead of a signal if a node called exit(). */
+constexpr int CRASH_TRAP_TICKS_PER_SECOND = 10;
 
 /* Calls work(context). Returns 0, or the signal that stopped it: SIGVTALRM after `seconds` of CPU
  * time, where 0 means no limit. Calls must not be nested. */

@@ -15,8 +15,9 @@ enum {
 struct investigation {
     const struct diagnosis_input *input;
     struct diagnosis *out;
-    const struct run_end *failure; /* nullptr: both runs passed, so their difference is the finding. */
-    bool needs_step;               /* A trial must also fail in the same step. */
+    const struct run_end
+        *failure;    /* nullptr: both runs passed, so their difference is the finding. */
+    bool needs_step; /* A trial must also fail in the same step. */
     double start_time;
     uint32_t exact_matches; /* The fresh runs that reproduced the finding exactly. */
 };
@@ -101,7 +102,8 @@ static bool try_seeds(struct investigation *v, struct seed_list seeds) {
 /* Tries ever longer suffixes of the earlier seeds. A short one is often enough: if the cause is a
  * lazy initialisation, any one earlier run will do. */
 static bool find_suffix(struct investigation *v) {
-    enum { GROWTH = 4 }; /* All shorter suffixes together cost little more than the whole list. */
+    constexpr int GROWTH =
+        4; /* All shorter suffixes together cost little more than the whole list. */
     const struct seed_list *earlier = v->input->earlier;
     const uint64_t count = seed_list_count(earlier);
     for (uint64_t length = 1; length < count && !has_spent(v, 0.4); length *= GROWTH)

@@ -159,7 +159,7 @@ static void play_seed(const struct job *job, struct simulator *s, struct job_res
  * the cache of freed blocks, which glibc counts as allocated. The leak is therefore the smallest
  * growth over many runs, and one run without growth settles it. */
 static void find_leaks(const struct job *job, struct simulator *s, struct job_result *out) {
-    enum { PLAYS = 50 };
+    constexpr int PLAYS = 50;
     uint64_t before = 0;
     out->leaked_bytes = UINT64_MAX;
     while (out->runs < PLAYS && out->leaked_bytes > 0 && out->play.outcome == PLAY_PASSED) {
@@ -174,7 +174,8 @@ static void find_leaks(const struct job *job, struct simulator *s, struct job_re
 /* The allocator would give the second run the same addresses as the first, which would hide a node
  * that depends on them. Other blocks therefore occupy those addresses first. */
 static void play_twice(const struct job *job, struct simulator *s, struct job_result *out) {
-    enum { BLOCKS = 512, SIZE_STEP = 16 };
+    constexpr int BLOCKS = 512;
+    constexpr int SIZE_STEP = 16;
     void *volatile blocks[BLOCKS];
     play_seed(job, s, out);
     out->first_digest = out->play.digest;
@@ -258,7 +259,8 @@ void job_run_in_child(const struct job *job, struct job_result *out) {
     if (is_scenario) play_seeds(job, &s, observer, out);
     else run_choices(job, &s, observer, out);
     struct run_result *result = &out->outcome.result;
-    if (job->trace != nullptr) trace_explain(&trace, s.cluster, &result->violation, &out->description);
+    if (job->trace != nullptr)
+        trace_explain(&trace, s.cluster, &result->violation, &out->description);
     if (is_scenario) out->play.violation = result->violation; /* The trace has added evidence. */
     if (job->conclude != nullptr) job->conclude(job->observer, s.cluster, result);
     if (job->machines != nullptr) checks_describe_machines(s.checks, job->machines);

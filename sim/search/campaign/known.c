@@ -289,7 +289,7 @@ void known_explain(const struct known_list *list, const char *signature,
 
 /* The first runs of a frequent entry would nearly all show its own bug, so only its rate guards it. */
 bool known_needs_shrinking(const struct known_entry *entry) {
-    enum { RARE_ONE_IN = 100 };
+    constexpr int RARE_ONE_IN = 100;
     return entry->conditions.count > 0 && entry->rate.runs <= entry->rate.seeds / RARE_ONE_IN &&
            pattern_is_about_safety(entry->pattern);
 }

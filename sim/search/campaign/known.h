@@ -15,8 +15,10 @@
 #include "outcome.h"
 #include "search/campaign/migration/known_migration.h"
 
-enum { KNOWN_ENTRIES_MAX = 1000, KNOWN_LINE_MAX = 4096, KNOWN_SEEDS_MAX = 8 };
-enum { KNOWN_FILE_MAX = 64 << 20 };
+constexpr int KNOWN_ENTRIES_MAX = 1000;
+constexpr int KNOWN_LINE_MAX = 4096;
+constexpr int KNOWN_SEEDS_MAX = 8;
+constexpr int KNOWN_FILE_MAX = 64 << 20;
 
 #define KNOWN_WITH_ADVERSARY " with-adversary"
 

@@ -92,7 +92,8 @@ static bool parse_subject(const char *text, struct condition *c, struct text *er
     }
     if (strcmp(name, "voters") == 0) return parse_voters(value, c, error);
     c->field = config_find(name_migrate_setting(name));
-    return c->field != nullptr ? parse_setting(value, c, error) : parse_option(name, value, c, error);
+    return c->field != nullptr ? parse_setting(value, c, error)
+                               : parse_option(name, value, c, error);
 }
 
 static bool parse_condition(struct condition *c, struct text *error) {
@@ -173,7 +174,7 @@ static bool had_voters(const struct circumstances *run, uint32_t count) {
 
 /* REQUIRES: is_by_node(c). */
 static node_set nodes_that_meet(const struct condition *c, const struct circumstances *run) {
-    enum { MASK_BITS = 8 }; /* See CONFIG_NODES. */
+    constexpr int MASK_BITS = 8; /* See CONFIG_NODES. */
     if (c->kind == CONDITION_EVENT) return run->met[c->event];
     node_set nodes = 0;
     uint32_t mask = config_get(&run->config, c->field);
@@ -257,7 +258,7 @@ __attribute__((format(printf, 4, 5))) static bool propose(const struct circumsta
 void conditions_propose(const struct circumstances *const runs[], size_t count, struct text *out) {
     /* The shrinker prefers three voters, so the number says something about the bug only if it is
      * not three. */
-    enum { USUAL_VOTERS = 3 };
+    constexpr int USUAL_VOTERS = 3;
     const struct circumstances *last = runs[count - 1];
     if (!propose(runs, count, out, "voters=1") && last->config.nodes > USUAL_VOTERS)
         propose(runs, count, out, "voters>=%d", USUAL_VOTERS + 1);

@@ -10,7 +10,8 @@
 #include "base/common/text.h"
 #include "cluster/world/circumstances.h"
 
-enum { CONDITIONS_MAX = 48, CONDITION_TEXT_SIZE = 80 };
+constexpr int CONDITIONS_MAX = 48;
+constexpr int CONDITION_TEXT_SIZE = 80;
 
 struct condition {
     enum { CONDITION_EVENT, CONDITION_VOTERS, CONDITION_SETTING, CONDITION_OPTION } kind;

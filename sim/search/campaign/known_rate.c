@@ -58,7 +58,7 @@ double known_rate_probability(const struct known_rate *rate, uint64_t runs, uint
 /* Returns why the campaign is no fair sample, or nullptr. Each seed has its own kind of run,
  * so a shard or a few seeds may lack some kinds. */
 static const char *find_obstacle(const struct campaign *c, const struct campaign_result *r) {
-    enum { SEEDS_MIN = 16 };
+    constexpr int SEEDS_MIN = 16;
     if (c->shards > 1) return "a shard is not a fair sample; merge all shards";
     if (r->is_interrupted || r->is_failed || r->has_invalid_seed)
         return "the campaign is incomplete";

@@ -14,7 +14,7 @@
 #include "verdict.h"
 
 /* An unchanged node fails fewer than one in this many campaigns by chance. */
-enum { KNOWN_RATE_CAMPAIGNS = 1000 };
+constexpr int KNOWN_RATE_CAMPAIGNS = 1000;
 
 /* Returns the one-sided p-value: the probability that at least `runs` of the findings of both
  * samples are among the campaign's `seeds`, if both have the same true rate. It is 1 if the

@@ -229,7 +229,7 @@ static void check_repeat(struct merge *m, const struct merged_shard *a,
 
 /* Reports the shards from `first` up to, but without, `end`. */
 static void report_missing(struct merge *m, uint64_t first, uint64_t end) {
-    enum { LISTED_MAX = 16 }; /* A longer gap is named as a range. */
+    constexpr int LISTED_MAX = 16; /* A longer gap is named as a range. */
     uint32_t shards = m->campaign.shards;
     if (first >= end) return;
     m->result.is_interrupted = true;
@@ -400,7 +400,8 @@ static void add_undecided(struct campaign_result *r, struct json_object *record)
     struct json_object *first = json_member(record, "first_undecided");
     uint64_t count = number_member(record, "undecided");
     const char *reason = count > 0 ? json_member_text(first, "reason") : nullptr;
-    if (reason != nullptr && (r->undecided == 0 || number_member(first, "seed") < r->undecided_seed)) {
+    if (reason != nullptr &&
+        (r->undecided == 0 || number_member(first, "seed") < r->undecided_seed)) {
         r->undecided_seed = number_member(first, "seed");
         snprintf(r->undecided_reason, sizeof r->undecided_reason, "%s", reason);
     }

@@ -16,7 +16,7 @@ enum outcome_kind {
     OUTCOME_HUNG
 };
 
-enum { OUTCOME_SIGNATURE_MAX = 64 + CRASH_SITE_MAX };
+constexpr int OUTCOME_SIGNATURE_MAX = 64 + CRASH_SITE_MAX;
 
 /* How a run ended, as far as is needed to compare it with another. */
 struct run_end {

@@ -9,7 +9,9 @@
 struct json_object;
 
 /* Each doubling of the time has eight buckets, so the median is at most an eighth too low. */
-enum { RECOVERY_DOUBLING = 8, RECOVERY_BUCKETS = 160, RECOVERY_UNITS = 100 };
+constexpr int RECOVERY_DOUBLING = 8;
+constexpr int RECOVERY_BUCKETS = 160;
+constexpr int RECOVERY_UNITS = 100;
 
 static inline double recovery_timeouts(uint64_t units) {
     return (double)units / (double)RECOVERY_UNITS;

@@ -58,7 +58,7 @@ static void release_lock(struct resume_file *f) {
 
 /* If the file does not exist yet, `next` is unchanged. */
 static bool read_next_seed(struct resume_file *f, const char *path, uint64_t *next) {
-    enum { FILE_MAX = 1024 };
+    constexpr int FILE_MAX = 1024;
     char cause[200];
     struct text problem = text_begin(cause, sizeof cause);
     size_t size;

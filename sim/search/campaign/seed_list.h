@@ -7,7 +7,7 @@
 
 #include "base/common/text.h"
 
-enum { SEED_LIST_RANGES_MAX = 128 };
+constexpr int SEED_LIST_RANGES_MAX = 128;
 
 /* An empty list is all zeros. */
 struct seed_list {

@@ -17,10 +17,11 @@ static const struct job_system {
      "SLURM_ARRAY_TASK_MAX", "SLURM_ARRAY_TASK_STEP"},
     {"Kubernetes", "JOB_COMPLETION_INDEX", "JOB_COMPLETIONS", 0, nullptr, nullptr, nullptr},
     {"GitLab", "CI_NODE_INDEX", "CI_NODE_TOTAL", 1, nullptr, nullptr, nullptr},
-    {"Buildkite", "BUILDKITE_PARALLEL_JOB", "BUILDKITE_PARALLEL_JOB_COUNT", 0, nullptr, nullptr, nullptr},
+    {"Buildkite", "BUILDKITE_PARALLEL_JOB", "BUILDKITE_PARALLEL_JOB_COUNT", 0, nullptr, nullptr,
+     nullptr},
     {"GitHub", "STRATEGY_JOB_INDEX", "STRATEGY_JOB_TOTAL", 0, nullptr, nullptr, nullptr},
 };
-enum { JOB_SYSTEMS = sizeof job_systems / sizeof job_systems[0] };
+constexpr int JOB_SYSTEMS = sizeof job_systems / sizeof job_systems[0];
 
 /* A variable that is empty counts as one that is not set. */
 static const char *variable(const char *name) {

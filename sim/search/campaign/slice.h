@@ -7,7 +7,8 @@
 #include "tally.h"
 #include "time_use.h"
 
-enum { SLICE_SEEDS_MAX = 64, SLICE_TEXTS_SIZE = 1 << 17 };
+constexpr int SLICE_SEEDS_MAX = 64;
+constexpr int SLICE_TEXTS_SIZE = 1 << 17;
 
 /* The finished runs of a slice. They are the runs of its first `tally.runs` seeds. */
 struct slice_results {

@@ -14,7 +14,7 @@
 
 /* A correct node can fail all attempts of one run, for example while it has no quorum. Even if that
  * happened in every second run, 30 runs would cause a false warning once in 10^9 campaigns. */
-enum { ATTEMPTED_RUNS_MIN = 30 };
+constexpr int ATTEMPTED_RUNS_MIN = 30;
 
 __attribute__((format(printf, 1, 0))) static char *format_text(const char *format, va_list args) {
     char *text;
@@ -134,7 +134,8 @@ void verdict_add_other_cause(struct verdict *v, const struct known_list *list,
  * known bugs still pass two runs in five, and so one of ten in 99 % of their campaigns. */
 void verdict_check_known(struct verdict *v, const struct campaign *c,
                          const struct campaign_result *r, uint64_t passed) {
-    enum { SEEDS_MIN = 10, PASSED_ONE_IN = 20 };
+    constexpr int SEEDS_MIN = 10;
+    constexpr int PASSED_ONE_IN = 20;
     if (r->known == 0 || c->shards > 1 || passed * PASSED_ONE_IN > r->tally.runs) return;
     if (campaign_seeds(c) >= SEEDS_MIN && v->code == EXIT_PASSED)
         verdict_add(v, EXIT_UNREACHED, "inconclusive",
@@ -158,7 +159,7 @@ void verdict_check_undecided(struct verdict *v, const struct campaign_result *r,
 
 /* The campaigns of servers are short, so a few runs are enough for a note, but not for a warning. */
 static void check_operations(struct verdict *v, const struct tally *tally) {
-    enum { FAILURES_MIN = 10 };
+    constexpr int FAILURES_MIN = 10;
     const uint64_t passed = tally->runs - tally->failures;
     for (uint32_t i = 0; i < tally->results.count && passed > 0; i++) {
         const struct result_count *r = &tally->results.items[i];
@@ -205,7 +206,7 @@ void verdict_check_capabilities(struct verdict *v, uint32_t declared, const stru
 /* The rarest of these faults is in about one seed of 100, and other profiles leave some out by design.
  * An option may rule a fault out on purpose. */
 void verdict_check_faults(struct verdict *v, const struct campaign *c, const struct tally *tally) {
-    enum { RUNS_MIN = 1000 };
+    constexpr int RUNS_MIN = 1000;
     if (tally->runs - tally->failures < RUNS_MIN || c->request.profile != PROFILE_DEFAULT) return;
     const uint32_t missed =
         node_facts(c->impl)->written.bits[FLAG_CAPABILITY] & ~tally->opt_in_faults;
@@ -226,7 +227,9 @@ void verdict_check_packet_bytes(struct verdict *v, const struct campaign_result 
 
 /* A server may put several writes into one entry, and a short run need have no election. */
 void verdict_check_decoder(struct verdict *v, const struct case_counts *counts, uint64_t runs) {
-    enum { WRITES_MIN = 10, WRITES_PER_ENTRY_MAX = 10, RUNS_MIN = 5 };
+    constexpr int WRITES_MIN = 10;
+    constexpr int WRITES_PER_ENTRY_MAX = 10;
+    constexpr int RUNS_MIN = 5;
     const uint64_t writes = counts->decoded[DECODED_WRITES], votes = counts->of[CASE_WIRE_VOTE];
     const uint64_t entries = counts->decoded[DECODED_ENTRIES],
                    commits = counts->decoded[DECODED_COMMITS];

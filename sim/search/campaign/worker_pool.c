@@ -18,7 +18,7 @@
 #include "base/os/shared_memory.h"
 #include "campaign_parameters.h"
 
-enum { POLL_MS = 100 }; /* Hang detection needs a few polls per second. */
+constexpr int POLL_MS = 100; /* Hang detection needs a few polls per second. */
 
 struct worker_memory {
     struct subprocess_progress progress;
@@ -81,7 +81,7 @@ static void stop_worker(struct worker *w) {
 
 /* A process sees only the memory that was mapped before it started, so a kept one has room to spare. */
 static bool reserve_memory(struct worker *w) {
-    enum { SPARE_BYTES = 1 << 20 };
+    constexpr int SPARE_BYTES = 1 << 20;
     const size_t size = sizeof *w->shared + w->pool->state_size;
     if (w->shared != nullptr && w->shared_size >= size) return true;
     stop_worker(w);
@@ -216,7 +216,7 @@ static bool may_continue(const struct worker_pool *pool) {
 /* Keeps the other workers busy while a merge waits for its child. The limit on extra tasks bounds
  * the memory for their states. */
 static void run_ahead(void *context, uint32_t pause_us) {
-    enum { EXTRA_TASKS = 128 };
+    constexpr int EXTRA_TASKS = 128;
     struct dispatcher *d = context;
     if (d->has_failed || !may_continue(d->pool)) {
         usleep(pause_us);

@@ -16,13 +16,14 @@
 
 enum edit { EDIT_NONE, EDIT_REPEAT, EDIT_REMOVE, EDIT_SWAP, EDIT_RESEED, EDIT_SETTING };
 /* All edits up to EDIT_RESEED are tried at each place. The two ends of a range add the most lines. */
-enum { EDITS_PER_PLACE = EDIT_RESEED, ADDED_LINES_MAX = 2 };
+constexpr int EDITS_PER_PLACE = EDIT_RESEED;
+constexpr int ADDED_LINES_MAX = 2;
 
 /* At most this many actions are edited. They are spread evenly over the scenario. */
-enum { PLACES_MAX = 48 };
+constexpr int PLACES_MAX = 48;
 /* A scenario with more actions is little more than the run of its seed, which the base is known to
  * pass. */
-enum { SHORT_ACTIONS_MAX = 100 };
+constexpr int SHORT_ACTIONS_MAX = 100;
 
 struct variation {
     enum edit edit;

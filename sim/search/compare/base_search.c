@@ -12,10 +12,12 @@
 #include "search/campaign/worker_pool.h"
 
 /* Within these bounds, as many runs get other choices as the campaign has seeds. */
-enum { RANDOM_RUNS_MIN = 32, RANDOM_RUNS_MAX = 256 };
+constexpr int RANDOM_RUNS_MIN = 32;
+constexpr int RANDOM_RUNS_MAX = 256;
 /* Work is counted in estimated microseconds, which are the same on every machine. The start of a cluster
  * counts as some steps. */
-enum { WORK_MAX = 15 * 1000 * 1000, START_STEPS = 500 };
+constexpr int WORK_MAX = 15 * 1000 * 1000;
+constexpr int START_STEPS = 500;
 
 struct search {
     const struct campaign *base;

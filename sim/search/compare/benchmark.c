@@ -45,8 +45,9 @@ static void rule_out(struct task *t, const char *needs) {
 /* Returns the bytes on the node's disk, and updates their maximum. */
 static uint64_t measure_disk(const struct cluster *c, node_id id, uint64_t figures[FIGURE_COUNT]) {
     const struct files *files = c->disk_driver->files(c, id);
-    const uint64_t bytes = files != nullptr ? (uint64_t)FILES_SECTOR * files_sector_count(files, nullptr)
-                                         : c->disks[id].entry_count * sizeof(struct node_entry);
+    const uint64_t bytes = files != nullptr
+                               ? (uint64_t)FILES_SECTOR * files_sector_count(files, nullptr)
+                               : c->disks[id].entry_count * sizeof(struct node_entry);
     if (bytes > figures[FIGURE_DISK_MAX]) figures[FIGURE_DISK_MAX] = bytes;
     return bytes;
 }
@@ -102,7 +103,7 @@ static uint64_t play_to(struct player *p, size_t end, struct benchmark_run *run)
 }
 
 static void measure(struct task *t, struct simulator *s, const struct scenario *scenario) {
-    enum { EVENTS_MAX = 100 * 1000 }; /* In a message storm, the time limit may never come. */
+    constexpr int EVENTS_MAX = 100 * 1000; /* In a message storm, the time limit may never come. */
     static struct player player;
     struct cluster *c = s->cluster;
     struct play_result *played = &t->played;

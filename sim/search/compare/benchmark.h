@@ -20,7 +20,8 @@ enum figure {
     FIGURE_COUNT
 };
 
-enum { BENCHMARK_SEEDS_MAX = 32, BENCHMARK_NEEDS_SIZE = 80 };
+constexpr int BENCHMARK_SEEDS_MAX = 32;
+constexpr int BENCHMARK_NEEDS_SIZE = 80;
 
 struct benchmark_run {
     uint64_t seed, figures[FIGURE_COUNT];

@@ -59,7 +59,7 @@ static bool read_name(const char *name, struct benchmark_name *out) {
 }
 
 static bool add_pair(struct benchmark_pairs *pairs, const char *name, struct json_object *object) {
-    enum { PAIRS_MAX = 4096 }; /* Adding a pair takes linear time. */
+    constexpr int PAIRS_MAX = 4096; /* Adding a pair takes linear time. */
     const char *worse = json_member_text(object, "worse");
     struct benchmark_pair pair = {.is_worse = worse != nullptr};
     while (worse != nullptr && pair.figure < FIGURE_COUNT &&

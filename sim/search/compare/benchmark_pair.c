@@ -218,7 +218,7 @@ bool benchmark_pairs_run(const struct campaign *node, const struct campaign *bas
                          bool is_stopped, const char *const *old_signatures,
                          struct benchmark_pairs *out) {
     /* A node with a new bug may run each benchmark to its limit, and its job has already failed. */
-    enum { STOPPED_SEEDS_MAX = 8 };
+    static constexpr int STOPPED_SEEDS_MAX = 8;
     struct benchmark_builds *b = exit_if_null(calloc(1, sizeof *b));
     b->seeds_max = is_stopped ? STOPPED_SEEDS_MAX : BENCHMARK_SEEDS_MAX;
     b->node.timing = benchmark_timing(node->impl);

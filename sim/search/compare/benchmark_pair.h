@@ -8,7 +8,7 @@
 #include "benchmark.h"
 
 /* The benchmarks begin with one seed for so many of the campaign. A shorter campaign runs none. */
-enum { CAMPAIGN_SEEDS_PER_BENCHMARK_SEED = 200 };
+constexpr int CAMPAIGN_SEEDS_PER_BENCHMARK_SEED = 200;
 
 struct benchmark_builds {
     struct {

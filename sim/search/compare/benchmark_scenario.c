@@ -9,7 +9,7 @@
 #include "node/catalog/node_facts.h"
 #include "run/scenario/scenario_parse.h"
 
-enum { TEXT_SIZE = 16384 };
+constexpr int TEXT_SIZE = 16384;
 static const char beginning[] = "The measurement begins here.";
 
 /* ---- a cell ---- */
@@ -88,7 +88,8 @@ static void add_statements(const struct node_impl *impl, const char *statements,
  * could shift that phase. So each seed makes the waits up to twice as long. Multiples of the golden ratio
  * spread any number of seeds evenly. */
 static void stretch_waits(struct scenario *s, uint64_t seed) {
-    enum { WHOLE = 1000, GOLDEN = 618 };
+    constexpr int WHOLE = 1000;
+    constexpr int GOLDEN = 618;
     const struct statement *end = s->statements + benchmark_first_measured(s);
     for (struct statement *line = s->statements; line < end; line++)
         if (line->form == FORM_RUN)

@@ -10,7 +10,7 @@
 #include "search/campaign/campaign_parameters.h"
 
 /* The `within 30s` of the scenarios, in shortest election timeouts. */
-enum { BENCHMARK_LIMIT_TIMEOUTS = 200 };
+constexpr int BENCHMARK_LIMIT_TIMEOUTS = 200;
 
 /* With `is_checked`, the scenario has the campaign's checks of safety. Otherwise only a panic or a crash fails it.
  * Returns false if the settings of the campaign conflict with the benchmark. Otherwise the caller frees `out`. */

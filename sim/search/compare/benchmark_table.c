@@ -147,12 +147,12 @@ struct benchmark_name benchmark_name(size_t index) {
 }
 
 bool benchmark_is_costly(const struct node_impl *impl) {
-    enum { CHEAP_EVENT_US = 25 };
+    constexpr int CHEAP_EVENT_US = 25;
     return node_facts(impl)->event_cost_us > CHEAP_EVENT_US || node_is_server(impl);
 }
 
 bool benchmark_is_selected(const struct node_impl *impl, size_t index) {
-    enum { RANKS_MAX = 2 };
+    constexpr int RANKS_MAX = 2;
     if (index >= BENCHMARK_CELL_COUNT) return true;
     const struct benchmark_activity *activity = benchmark_activity(index);
     const struct benchmark_condition *condition = benchmark_condition(index);

@@ -16,7 +16,7 @@ static const char *const scaled[][2] = {{"batch-max"},
 /* The factors are in eighths, and the likeliest come first. */
 static const uint32_t eighths[] = {4, 16, 6, 10, 3, 2, 1};
 
-enum { SCALED_COUNT = sizeof scaled / sizeof scaled[0] };
+constexpr int SCALED_COUNT = sizeof scaled / sizeof scaled[0];
 static_assert(NEAR_SETTINGS_COUNT == SCALED_COUNT * (sizeof eighths / sizeof eighths[0]),
               "each setting gets each factor");
 

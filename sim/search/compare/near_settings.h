@@ -8,7 +8,7 @@
 
 #include "search/campaign/campaign_parameters.h"
 
-enum { NEAR_SETTINGS_COUNT = 56 };
+constexpr int NEAR_SETTINGS_COUNT = 56;
 
 /* Makes the change with that index. Returns false, and leaves `config` alone, if the change has no effect,
  * touches a value that the campaign fixes, or could make a correct node fail. */

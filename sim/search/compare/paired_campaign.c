@@ -9,7 +9,7 @@
 #include "base/os/interrupt.h"
 
 /* The distance between the sampled seeds is a prime, so that the sample has all kinds of run. */
-enum { SAMPLE_DISTANCE = 17 };
+constexpr int SAMPLE_DISTANCE = 17;
 
 /* ---- seeds ---- */
 
@@ -213,7 +213,8 @@ static void on_end(void *context, uint64_t seed, uint64_t clock_us) {
     const struct pass *p = context;
     const struct campaign *c = p->paired->campaign;
     struct run_ends *ends = p->paired->ends;
-    if ((p->picks != nullptr ? p->picks[seed] : seed) < seed_at(c, 0)) return; /* It is the trial. */
+    if ((p->picks != nullptr ? p->picks[seed] : seed) < seed_at(c, 0))
+        return; /* It is the trial. */
     if (p->picks != nullptr) ends[(p->picks[seed] - c->first) / c->shards].base_us = clock_us;
     else ends[(seed - c->first) / c->shards].node_us = clock_us;
 }

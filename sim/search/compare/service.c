@@ -70,7 +70,8 @@ static double time_limit(const struct service_comparison *c) {
 /* A leader may send again what a member has not acknowledged, which adds more bytes than packets. A longer run also has more
  * heartbeats, and a cluster of five has twice as many as the idle one of three. */
 static double traffic_limit(const struct service_comparison *c) {
-    enum { PACKETS_FACTOR = 4, BYTES_FACTOR = 10 };
+    static constexpr int PACKETS_FACTOR = 4;
+    constexpr int BYTES_FACTOR = 10;
     const struct benchmark_run *idle = typical_run(&c->benchmarks[BENCHMARK_IDLE], c->figure);
     if (idle == nullptr) return INFINITY;
     const double longer_us = larger((double)c->run->elapsed_us - (double)c->reference->elapsed_us,

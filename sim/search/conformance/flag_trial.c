@@ -54,7 +54,7 @@ static void on_progress(void *context, const struct campaign *c, const struct ta
 bool flag_trial_has_seeds_left(const struct flag_trial *t) { return t->tally.runs < t->seeds; }
 
 bool flag_trial_run_seeds(struct flag_trial *t) {
-    enum { FIRST_SEEDS = 4 };
+    constexpr int FIRST_SEEDS = 4;
     struct campaign c = *t->setup->campaign;
     struct campaign_result result;
     uint64_t count = t->tally.runs > FIRST_SEEDS ? t->tally.runs : FIRST_SEEDS;
@@ -92,7 +92,7 @@ static bool note_test(void *context, struct node_test *test) {
 }
 
 bool flag_trial_run_tests(struct flag_trial *t, uint64_t number) {
-    enum { TESTS_MAX = 64 };
+    constexpr int TESTS_MAX = 64;
     struct embedded_text sources[TESTS_MAX + 1] = {0};
     const struct subject node = {.impl = node_redeclare(t->setup->campaign->impl, t->flags),
                                  .observe = t->setup->observe,

@@ -9,7 +9,7 @@
 #include "node/host/host_flags.h"
 #include "proposal.h"
 
-enum { WIDTH = 100 };
+constexpr int WIDTH = 100;
 
 static const struct {
     const char *reveals, *needs;

@@ -26,7 +26,7 @@
 #define NO_COMMIT "progress/not-converged/*", "progress/not-applied/*"
 #define STALE_READ "linearizable-reads/*"
 
-enum { PATTERNS_MAX = 7 };
+constexpr int PATTERNS_MAX = 7;
 
 static const struct row {
     const char *id, *patterns[PATTERNS_MAX + 1];

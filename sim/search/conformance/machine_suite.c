@@ -15,7 +15,9 @@
 #include "node/machine/replicas.h"
 #include "search/campaign/supervisor.h"
 
-enum { COMMANDS = 60, ROUNDS = 50, HANG_SECONDS = 10 };
+constexpr int COMMANDS = 60;
+constexpr int ROUNDS = 50;
+constexpr int HANG_SECONDS = 10;
 
 /* Shared with the child that runs the test, so that its last activity is known after a crash. */
 struct test_context {
@@ -51,7 +53,8 @@ static void record_activity(struct test_context *s, const char *what, uint64_t o
 }
 
 static void execute(struct test_context *s, uint32_t node, uint32_t number, bool is_again) {
-    enum { CLIENTS = 3, INTERVAL_US = 50 * 1000 };
+    constexpr int CLIENTS = 3;
+    constexpr int INTERVAL_US = 50 * 1000;
     uint64_t now_us = (uint64_t)number * INTERVAL_US;
     struct replica_entry entry = {.index = 2 * number + is_again,
                                   .term = 1,
@@ -70,7 +73,7 @@ static void query(struct test_context *s, uint32_t node, uint32_t number) {
 }
 
 static void install_snapshot(struct test_context *s, uint32_t node, uint32_t number) {
-    enum { CHUNKS = 3 };
+    constexpr int CHUNKS = 3;
     snprintf(s->activity, sizeof s->activity, "loads a snapshot");
     for (uint64_t i = 0; i < CHUNKS; i++)
         replicas_stage(s->replicas, node, s->states[number], CHUNKS, i, 1);
@@ -94,7 +97,7 @@ static void test_queries(void *context) {
 }
 
 static void test_restart(void *context) {
-    enum { EVERY = 7 };
+    constexpr int EVERY = 7;
     struct test_context *s = context;
     for (uint32_t i = 1; i <= COMMANDS; i++) {
         execute(s, 1, i, false);
@@ -105,7 +108,7 @@ static void test_restart(void *context) {
 
 /* The second replica is in use, but lagging, when it installs a snapshot of the first. */
 static void test_snapshot_install(void *context) {
-    enum { EVERY = 6 };
+    constexpr int EVERY = 6;
     for (uint32_t i = 1; i <= COMMANDS; i++) {
         execute(context, 1, i, false);
         if (i % EVERY < EVERY / 2) execute(context, 2, i, false);
@@ -117,7 +120,7 @@ static void test_snapshot_install(void *context) {
 
 /* A crash follows every few commands, and may also hit the recovery or a snapshot installation. */
 static void test_recovery(void *context) {
-    enum { EVERY = 5 };
+    constexpr int EVERY = 5;
     struct test_context *s = context;
     for (uint32_t i = 1; i <= COMMANDS; i++) {
         execute(s, 1, i, false);
@@ -156,7 +159,7 @@ static void test_variety(void *context) {
 /* ---- the child ---- */
 
 static void run_round(struct test_context *s, uint32_t seed) {
-    enum { NODES = 2 };
+    constexpr int NODES = 2;
     s->random = seed;
     replicas_reset(s->replicas, seed);
     for (uint32_t node = 1; node <= NODES; node++) replicas_start(s->replicas, node, 0, false);

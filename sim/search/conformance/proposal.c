@@ -66,7 +66,7 @@ uint32_t proposal_capabilities(void) {
 }
 
 /* If a flag changes nothing but the draws, this many runs fail on one side only once in 32 trials. */
-enum { SIGNIFICANT_RUNS = 5 };
+constexpr int SIGNIFICANT_RUNS = 5;
 
 struct search {
     const struct trial_setup *setup;
@@ -111,7 +111,7 @@ static bool mostly_fails(const struct flag_trial *t) {
 
 /* Failing seeds are slow, so the trial ends once it is clear that most of them fail. */
 static void run_bare(struct search *s) {
-    enum { CLEAR_RUNS = 16 };
+    constexpr int CLEAR_RUNS = 16;
     struct flag_trial *t = &s->out->bare;
     s->has_bare = true;
     while (!s->is_aborted && flag_trial_has_seeds_left(t)) {
@@ -150,7 +150,7 @@ struct attempt {
 
 /* The tests run after the first seeds, which fail sooner, and before the others, which take longer. */
 static void attempt(struct search *s, uint32_t added, struct attempt *out) {
-    enum { SEEDS_BEFORE_TESTS = 32 };
+    constexpr int SEEDS_BEFORE_TESTS = 32;
     const struct flag_trial *bare = &s->out->bare;
     char purpose[40];
     snprintf(purpose, sizeof purpose, "trying %d flags", __builtin_popcount(added));

@@ -27,7 +27,7 @@ struct flag_result {
     uint64_t runs, seeds;
 };
 
-enum { PROPOSAL_RESULTS_MAX = 32 };
+constexpr int PROPOSAL_RESULTS_MAX = 32;
 
 struct proposal {
     struct flag_trial

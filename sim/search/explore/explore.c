@@ -86,7 +86,7 @@ static void perform_batch(void *context) {
 
 /* ---- new states ---- */
 
-enum { POINTER_SIZE = sizeof(void *) / sizeof(uint32_t) };
+constexpr int POINTER_SIZE = sizeof(void *) / sizeof(uint32_t);
 
 /* Lists the successors of the states from `first` on, as long as they are contiguous in memory.
  * Only states that missed the cache interrupt such a run. Returns the next state. */

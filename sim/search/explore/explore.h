@@ -15,7 +15,7 @@
 #include "base/os/thread_pool.h"
 #include "successor.h"
 
-enum { EXPLORE_NODES_MAX = 9 };
+constexpr int EXPLORE_NODES_MAX = 9;
 
 struct explore_limits {
     uint32_t depth;        /* Transitions; 0: no limit. */
@@ -37,7 +37,9 @@ enum explore_end {
 
 /* A batch is a range of states of one depth that are expanded together. Each of its slices is
  * expanded by one thread. */
-enum { SLICE_STATES = 256, BATCH_SLICES = 32, BATCH_STATES = BATCH_SLICES * SLICE_STATES };
+constexpr int SLICE_STATES = 256;
+constexpr int BATCH_SLICES = 32;
+constexpr int BATCH_STATES = BATCH_SLICES * SLICE_STATES;
 struct explore_slice { /* Aligned to prevent false sharing. */
     alignas(128) struct u32_list successors;
 };

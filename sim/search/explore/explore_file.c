@@ -127,7 +127,7 @@ static void get_strings(const char **at, struct intern_table *out) {
 }
 
 static void get_states(const char **at, struct explorer *x) {
-    enum { LIST_STATES = 128 };
+    constexpr int LIST_STATES = 128;
     uint32_t words[LIST_STATES][1 + STATE_SIZE_MAX];
     const uint32_t *items[LIST_STATES];
     struct row_layout layout;

@@ -41,7 +41,7 @@ struct inbox_insertion {
 struct insertion_key {
     uint32_t inbox, packet;
 };
-enum { INSERTION_KEY_SIZE = sizeof(struct insertion_key) / sizeof(uint32_t) };
+constexpr int INSERTION_KEY_SIZE = sizeof(struct insertion_key) / sizeof(uint32_t);
 /* Adds a packet, and caches the result in `insertions`. The result is valid until the next call.
  * Returns nullptr if memory runs out. */
 const struct inbox_insertion *inbox_add(struct inboxes *b, uint32_t inbox, uint32_t packet);

@@ -8,7 +8,8 @@
 #include "base/os/large_memory.h"
 #include "u32_table.h"
 
-enum { INTERN_CAPACITY_FIRST = 1024, STRING_SIZE_GUESS = 64 };
+constexpr int INTERN_CAPACITY_FIRST = 1024;
+constexpr int STRING_SIZE_GUESS = 64;
 
 /* ---- memory ---- */
 

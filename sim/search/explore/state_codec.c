@@ -14,7 +14,7 @@ struct encoded_packet {
     uint64_t link;
     alignas(8) unsigned char bytes[NODE_PACKET_MAX];
 };
-enum { LINK_SIZE = offsetof(struct encoded_packet, bytes) };
+constexpr int LINK_SIZE = offsetof(struct encoded_packet, bytes);
 
 static struct encoded_packet encode_packet(const struct packet *p) {
     struct encoded_packet s = {.link = (uint64_t)p->source << 8 | p->target};
@@ -78,7 +78,7 @@ static uint32_t collect_packets(struct state_codec *s, uint32_t *out) {
 /* ---- parts ---- */
 
 #define PART_NONE UINT32_MAX
-enum { PART_SIZE_MAX = 1 << 17 };
+constexpr int PART_SIZE_MAX = 1 << 17;
 
 static void invalidate_parts(struct state_codec *s) { memset(s->loaded, 0xff, sizeof s->loaded); }
 
@@ -153,7 +153,7 @@ static uint32_t add_part(struct state_codec *s, node_id id, const struct bytes_w
 }
 
 /* `parts` and `part_infos` have the same order. */
-enum { INFO_SIZE = sizeof(struct part_info) / sizeof(uint32_t) };
+constexpr int INFO_SIZE = sizeof(struct part_info) / sizeof(uint32_t);
 static bool has_info(const struct state_codec *s, uint32_t part) {
     return part < s->part_infos.count / INFO_SIZE || s->part_infos.has_failed;
 }

@@ -47,10 +47,8 @@ enum outcome_scope {
     OUTCOME_BY_PROJECTIONS, /* It depends on other nodes: see transition_cache.h. */
     OUTCOME_BY_PARTS
 };
-enum {
-    STEP_RESULT_SIZE_MIN = sizeof(struct step_result) / sizeof(uint32_t),
-    STEP_RESULT_SIZE_MAX = STEP_RESULT_SIZE_MIN + NODE_MAX + NETWORK_PACKETS_MAX
-};
+constexpr int STEP_RESULT_SIZE_MIN = sizeof(struct step_result) / sizeof(uint32_t);
+constexpr int STEP_RESULT_SIZE_MAX = STEP_RESULT_SIZE_MIN + NODE_MAX + NETWORK_PACKETS_MAX;
 
 static inline size_t step_result_size(const struct step_result *o, uint32_t nodes) {
     return (size_t)STEP_RESULT_SIZE_MIN + o->sent_count + (o->scope == OUTCOME_ALL ? nodes : 0);

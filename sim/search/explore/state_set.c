@@ -47,7 +47,8 @@ static void widen_layout(struct row_layout *l, const uint32_t *most, size_t size
 /* ---- memory ---- */
 
 bool state_set_begin(struct state_set *s, uint32_t nodes) {
-    enum { SET_CAPACITY_FIRST = 1 << 10, SLOTS_FIRST = 1 << 9 };
+    constexpr int SET_CAPACITY_FIRST = 1 << 10;
+    constexpr int SLOTS_FIRST = 1 << 9;
     static const uint32_t zeros[STATE_SIZE_MAX];
     *s = (struct state_set){.state_size = state_size(nodes), .capacity = SET_CAPACITY_FIRST};
     widen_layout(&s->layout, zeros, s->state_size);
@@ -146,12 +147,13 @@ uint32_t state_set_find(const struct state_set *s, const uint32_t *candidate) {
 /* ---- deduplication ---- */
 
 /* A block of candidates passes each stage together, so that their cache misses overlap. */
-enum { BLOCK_STATES = 512, AHEAD = 32 };
+constexpr int BLOCK_STATES = 512;
+constexpr int AHEAD = 32;
 struct claim {
     uint32_t hash, position; /* In the list of candidates. */
     uint64_t *slot;          /* nullptr: the state is not new. */
 };
-enum { CLAIM_SIZE = sizeof(struct claim) / sizeof(uint32_t) };
+constexpr int CLAIM_SIZE = sizeof(struct claim) / sizeof(uint32_t);
 
 /* Probing often continues into the next cache line. */
 static void prefetch_slot(const struct state_set *s, uint32_t hash) {

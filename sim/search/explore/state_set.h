@@ -17,7 +17,7 @@
 #include "u32_table.h"
 
 /* Parts and inboxes are numbers: see state_codec.h. */
-enum { WORLD_MAX = (1 << 26) - 1 };
+constexpr int WORLD_MAX = (1 << 26) - 1;
 struct state {
     uint32_t parent;      /* Its predecessor; 0 for the initial state. */
     uint32_t sleep_set;   /* Events that need not be explored: see sleep_set.h. */
@@ -33,13 +33,11 @@ struct state {
 static inline size_t state_size(uint32_t nodes) {
     return (sizeof(struct state) + nodes * sizeof(struct state_node)) / sizeof(uint32_t);
 }
-enum {
-    STATE_SIZE_MAX =
-        (sizeof(struct state) + NODE_MAX * sizeof(struct state_node)) / sizeof(uint32_t)
-};
+constexpr int STATE_SIZE_MAX =
+    (sizeof(struct state) + NODE_MAX * sizeof(struct state_node)) / sizeof(uint32_t);
 
 /* The words from `used` on identify a state. Only they are hashed and compared. */
-enum { STATE_CONTENT = offsetof(struct state, used) / sizeof(uint32_t) };
+constexpr int STATE_CONTENT = offsetof(struct state, used) / sizeof(uint32_t);
 
 /* A stored state is a row of bytes. It holds the words in reverse order, each with only as many
  * bytes as some state needs, because most numbers are small. The first two words keep all their
@@ -53,7 +51,8 @@ struct row_layout {
 
 /* The highest bits of a hash select its shard. One thread deduplicates one group of shards. Shards
  * and groups are aligned to prevent false sharing. */
-enum { SHARD_BITS = 3, SHARD_COUNT = 1 << SHARD_BITS };
+constexpr int SHARD_BITS = 3;
+constexpr int SHARD_COUNT = 1 << SHARD_BITS;
 struct state_shard {
     /* Open addressing: the hash of a state, then its number; 0: free. */
     alignas(128) uint64_t *slots;
@@ -74,7 +73,7 @@ struct state_set {
     struct shard_group shard_groups[SHARD_COUNT];
     bool has_failed; /* Memory ran out, and no state of the last list was added. */
 };
-enum { STATE_FIRST = 1 }; /* The state that was added first. */
+constexpr int STATE_FIRST = 1; /* The state that was added first. */
 
 /* Returns false if memory runs out. */
 bool state_set_begin(struct state_set *s, uint32_t nodes);
@@ -108,7 +107,8 @@ void state_set_add(struct state_set *s, struct candidates list);
 /* The number of an equal state; 0: there is none. */
 uint32_t state_set_find(const struct state_set *s, const uint32_t *candidate);
 
-enum { ROWS_AHEAD = 1024 }; /* The prefetch distance in bytes. Rows are mostly used in order. */
+constexpr int ROWS_AHEAD =
+    1024; /* The prefetch distance in bytes. Rows are mostly used in order. */
 static inline uint32_t row_word(const struct row_layout *l, const unsigned char *row, size_t i) {
     uint32_t word;
     memcpy(&word, row + l->words[i].offset, sizeof word);

@@ -111,7 +111,7 @@ bool successors_compute(struct transition_cache *p, const struct state *s) {
 /* ---- many transitions ---- */
 
 /* A state is copied in pieces of this many words. The last piece may extend beyond the state. */
-enum { COPY_WORDS = 12 };
+constexpr int COPY_WORDS = 12;
 
 /* A state that is being expanded. */
 struct source {
@@ -343,7 +343,7 @@ static void load_source(const struct group *g, uint32_t number, struct source *o
 void successors_look_up(const struct transition_cache *p, const struct state_set *set,
                         uint32_t first, uint32_t count, struct u32_list *out,
                         struct successor_list *lists) {
-    enum { SOURCES_MAX = 28 }; /* With three nodes, their events seldom exceed FIND_MAX. */
+    constexpr int SOURCES_MAX = 28; /* With three nodes, their events seldom exceed FIND_MAX. */
     struct group g = {.cache = p, .codec = &p->codec, .set = set, .out = out};
     sleep_bits_begin(&g.bits, p->codec.nodes);
     for (uint32_t i = 0; i < count;) {

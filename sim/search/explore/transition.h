@@ -37,7 +37,7 @@ struct bounds {
     uint8_t most[BOUND_COUNT];
     uint64_t command_first; /* The number of the first command that is proposed. */
 };
-enum { BOUND_MAX = 8 }; /* Each read belongs to another client (CONFIG_CLIENTS_MAX). */
+constexpr int BOUND_MAX = 8; /* Each read belongs to another client (CONFIG_CLIENTS_MAX). */
 
 /* The bounded transitions used so far form one number, with one digit of base BOUND_MAX + 1 for
  * each bound. A transition adds bound_units[] of its bound, which is 0 for a reaction. */
@@ -53,7 +53,7 @@ struct transition {
 
 /* A node has a timer, pending writes that count three times, a log, and requests about every other
  * node. */
-enum { TRANSITIONS_MAX = 3 * DISK_WRITES_MAX + NODE_LOG_MAX + 2 * NODE_MAX + 8 };
+constexpr int TRANSITIONS_MAX = 3 * DISK_WRITES_MAX + NODE_LOG_MAX + 2 * NODE_MAX + 8;
 
 /* Lists the enabled transitions of a node, except deliveries, given the bounded transitions `used`.
  * They do not depend on other nodes. Returns their number. */
@@ -62,7 +62,7 @@ uint32_t transitions_enabled(const struct cluster *c, node_id id, const struct b
 
 /* Writes the actions of a transition in order, and returns their number. A crashed node restarts at
  * once, and its disk is corrupted while it is down. */
-enum { TRANSITION_ACTIONS_MAX = 3 };
+constexpr int TRANSITION_ACTIONS_MAX = 3;
 uint32_t transition_actions(const struct transition *transition,
                             struct action out[TRANSITION_ACTIONS_MAX]);
 

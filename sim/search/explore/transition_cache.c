@@ -22,7 +22,7 @@ static const struct step_result *perform(struct transition_cache *p, const struc
 
 /* A dependent outcome stores its number in `world`. Its words are the packet and the position of
  * the transition. */
-enum { DEPENDENT_SIZE = STEP_RESULT_SIZE_MIN + 2 };
+constexpr int DEPENDENT_SIZE = STEP_RESULT_SIZE_MIN + 2;
 static struct step_result *dependent_outcome(struct transition_cache *p, node_id id,
                                              uint32_t packet, uint32_t position,
                                              uint32_t words[DEPENDENT_SIZE]) {

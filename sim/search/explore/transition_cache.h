@@ -39,7 +39,7 @@ struct query {
     uint32_t node;   /* 0 for a delivery, whose packet implies the node. */
     uint32_t detail; /* The packet, or the bounded transitions used so far. */
 };
-enum { QUERY_SIZE = sizeof(struct query) / sizeof(uint32_t) };
+constexpr int QUERY_SIZE = sizeof(struct query) / sizeof(uint32_t);
 static inline struct query query_of_node(const struct state *s, uint32_t id) {
     return (struct query){s->nodes[id - 1].part, s->world, id, s->used};
 }
@@ -65,7 +65,7 @@ static inline bool outcome_is_dependent(const struct step_result *o) {
 }
 /* Writes the key of a dependent outcome in that state: its number, the projection or the part of
  * each node, and a 0 as padding to an even size. */
-enum { DEPENDENT_KEY_MAX = 2 + NODE_MAX };
+constexpr int DEPENDENT_KEY_MAX = 2 + NODE_MAX;
 static inline void transition_cache_dependent_key(const struct transition_cache *p,
                                                   const struct state *s,
                                                   const struct step_result *dependent,

@@ -28,7 +28,7 @@ bool slots_double(uint64_t **slots, size_t *slot_count) {
 /* ---- the list ---- */
 
 void u32_list_grow(struct u32_list *l, size_t count) {
-    enum { CAPACITY_FIRST = 1024 };
+    constexpr int CAPACITY_FIRST = 1024;
     if (l->readers != nullptr) thread_pool_finish(l->readers);
     size_t capacity = l->capacity > 0 ? l->capacity : CAPACITY_FIRST, size = sizeof l->items[0];
     while (capacity - l->count < count) capacity *= 2;
@@ -51,7 +51,7 @@ void u32_list_free(struct u32_list *l) {
 /* ---- the map ---- */
 
 bool u32_map_begin(struct u32_map *m, size_t key_size) {
-    enum { SLOTS_FIRST = 4096 };
+    constexpr int SLOTS_FIRST = 4096;
     static const uint32_t nothing = 0;
     *m = (struct u32_map){.key_size = key_size, .slot_count = SLOTS_FIRST};
     m->slots = large_memory_new(m->slot_count * sizeof m->slots[0]);

@@ -103,7 +103,7 @@ static inline const uint32_t *u32_map_find(const struct u32_map *m, const void *
 }
 
 /* Looks up at most FIND_MAX contiguous keys at once, so that their cache misses overlap. */
-enum { FIND_MAX = 128 };
+constexpr int FIND_MAX = 128;
 __attribute__((always_inline)) static inline void u32_map_find_all(const struct u32_map *m,
                                                                    const void *keys,
                                                                    size_t key_size, size_t count,

@@ -7,7 +7,7 @@
 #include "cluster/world/cluster.h"
 
 /* There are eight kinds of change. */
-enum { CHANGE_SEQUENCE_COUNT = 8 * 8 * 8 * 8 };
+constexpr int CHANGE_SEQUENCE_COUNT = 8 * 8 * 8 * 8;
 
 struct change_sequences {
     uint8_t is_reached[CHANGE_SEQUENCE_COUNT];

@@ -81,7 +81,7 @@ static void add_libfuzzer_options(struct arguments *a, const struct fuzzer_optio
         "-rss_limit_mb=0",
         /* Resolving the names of new functions would start llvm-symbolizer. */
         "-print_funcs=0"};
-    enum { PLAN_SIZE_MAX = 3000 }; /* With its request. */
+    constexpr int PLAN_SIZE_MAX = 3000; /* With its request. */
     for (size_t i = 0; i < sizeof fixed / sizeof fixed[0]; i++) add_argument(a, "%s", fixed[i]);
     add_argument(a, "-max_len=%zu",
                  options->target == FUZZER_ACTIONS
@@ -146,7 +146,8 @@ bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options) {
     /* The stack trace of a failure is not shown, because the replay locates a crash. */
     const char *own = getenv("UBSAN_OPTIONS");
     char *sanitizer;
-    if (asprintf(&sanitizer, "symbolize=0:%s", own != nullptr ? own : "") < 0) exit_if_null(nullptr);
+    if (asprintf(&sanitizer, "symbolize=0:%s", own != nullptr ? own : "") < 0)
+        exit_if_null(nullptr);
     struct subprocess_program program = {
         .arguments = (const char *const *)a.items, .variable = "UBSAN_OPTIONS", .value = sanitizer};
     int output = -1;
@@ -232,7 +233,7 @@ static void take_byte(struct fuzzer *f, char byte) {
 /* The limit keeps a node that prints without pause from blocking the caller; it is above the capacity of
  * a pipe. */
 static void read_output(struct fuzzer *f) {
-    enum { BYTES_MAX = 2 << 20 };
+    constexpr int BYTES_MAX = 2 << 20;
     clearerr(f->output);
     for (int i = 0, byte; i < BYTES_MAX && !f->has_continued && (byte = getc(f->output)) != EOF;
          i++)

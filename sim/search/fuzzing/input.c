@@ -65,10 +65,8 @@ bool input_request_parse(const char *request, const struct node_impl *impl, stru
 
 /* ---- the plan ---- */
 
-enum {
-    HEAD_SIZE = 8 + 1 + 2 + PLAN_SETTINGS_MAX + PLAN_RATES_MAX,
-    PHASE_SIZE = 2 + 4 + 2 * CHOICE_PHASE_CHANGES_MAX
-};
+constexpr int HEAD_SIZE = 8 + 1 + 2 + PLAN_SETTINGS_MAX + PLAN_RATES_MAX;
+constexpr int PHASE_SIZE = 2 + 4 + 2 * CHOICE_PHASE_CHANGES_MAX;
 static_assert(HEAD_SIZE == 203 && PHASE_SIZE == 18, "another layout is another format");
 static_assert(HEAD_SIZE + CHOICE_PHASES_MAX * PHASE_SIZE <= INPUT_PLAN_SIZE_MAX, "a plan fits");
 static_assert(INPUT_STEPS_MAX <= UINT16_MAX, "a step has two bytes");

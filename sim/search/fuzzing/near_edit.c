@@ -55,7 +55,7 @@ static bool can_arrive(const struct cluster *c, uint32_t slot) {
 /* Returns a slot, or 0 if no packet is in flight. Packets pile up for a node that is down, but seldom matter. */
 static uint32_t draw_packet(const struct near_run *r, uint64_t *random) {
     const struct network *n = &r->cluster->network;
-    enum { ARRIVING_WEIGHT = 8 };
+    static constexpr int ARRIVING_WEIGHT = 8;
     uint32_t drawn = 0, sum = 0;
     if (r->next_slot != 0 && n->packets[r->next_slot].order != 0 && one_in(random, 2))
         return r->next_slot;
@@ -177,7 +177,7 @@ static void edit_timer(struct near_run *r, uint64_t *random) {
 /* A node tries to win the votes of a group. Its first attempt may only teach it the present term. Before
  * the last one, its peers time out too, so that they no longer stick to their leader. */
 static void edit_elect(struct near_run *r, uint64_t *random) {
-    enum { ATTEMPTS = 3 };
+    constexpr int ATTEMPTS = 3;
     const struct cluster *c = r->cluster;
     const struct statement leads = {.form = FORM_LEADER, .node = draw_node(running(c), random)};
     if (leads.node == 0) return;
@@ -234,7 +234,7 @@ static void edit_cut(struct near_run *r, uint64_t *random) {
 
 /* In mode manual, time stands still until the edit lets the hang end. */
 static void edit_disk(struct near_run *r, uint64_t *random) {
-    enum { MANUAL_US = 1000 };
+    constexpr int MANUAL_US = 1000;
     const struct cluster *c = r->cluster;
     const node_id id = draw_node(running(c), random);
     const uint64_t until_us =
@@ -320,7 +320,7 @@ static bool try_request(struct near_run *r, node_id id, uint64_t *random) {
 }
 
 static void edit_request(struct near_run *r, uint64_t *random) {
-    enum { ATTEMPTS = 6 }; /* Most nodes support only some requests. */
+    constexpr int ATTEMPTS = 6; /* Most nodes support only some requests. */
     const node_id id = draw_asked(r->cluster, random);
     for (int i = 0; i < ATTEMPTS && id != 0; i++) {
         if (!try_request(r, id, random)) continue;

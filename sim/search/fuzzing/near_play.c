@@ -13,7 +13,7 @@
 /* ---- the beginning ---- */
 
 static void add_seeds(struct near_run *r) {
-    enum { SEEDS = 1000 * 1000 };
+    constexpr int SEEDS = 1000 * 1000;
     struct scenario *s = &r->start->scenario;
     uint64_t seed = r->start->seed;
     for (uint32_t i = 0; i < r->edits->count; i++)
@@ -41,7 +41,7 @@ static void announce(struct scenario *s, struct statement request) {
 /* A store, and a node whose level is limited, are started according to the requests of the whole scenario,
  * which is not written yet. These lines stand for them, and are skipped because their time has passed. */
 static void announce_requests(struct near_run *r) {
-    enum { PASSED_US = 100 };
+    constexpr int PASSED_US = 100;
     const struct near_start *start = r->start;
     struct scenario *s = &r->start->scenario;
     const bool is_store = node_has_kv(r->cluster->impl, KV_PUT);
@@ -211,7 +211,7 @@ static void play_statement(struct near_run *r) {
 }
 
 void near_play(struct near_run *r) {
-    enum { EVENTS_MAX = 1000 * 1000 };
+    constexpr int EVENTS_MAX = 1000 * 1000;
     struct scenario *s = &r->start->scenario;
     struct play_result *result = &r->result->play;
     r->cluster = r->simulator->cluster;

@@ -129,7 +129,7 @@ static struct statement find_step(struct near_run *r, const struct settling *g) 
 }
 
 void near_settle(struct near_run *r, struct settling group) {
-    enum { ACTIONS_MAX = 1000 }; /* The liveness phase reports an exchange that never ends. */
+    constexpr int ACTIONS_MAX = 1000; /* The liveness phase reports an exchange that never ends. */
     const bool is_edit = r->is_editing;
     r->is_editing = false;
     group.withholds = is_deferred;

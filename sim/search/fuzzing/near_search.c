@@ -22,7 +22,8 @@ struct near_origin *near_search_open(struct near_search *s, const char *input, s
     size = near_input_split(input, size, edits);
     for (struct near_origin *o = s->origins; o < s->origins + s->count; o++)
         if (o->size == size && memcmp(o->text, input, size) == 0) return o;
-    if (size == 0 || !near_start_open(&start, input, size, s->campaign, s->is_named)) return nullptr;
+    if (size == 0 || !near_start_open(&start, input, size, s->campaign, s->is_named))
+        return nullptr;
     /* libFuzzer invents an input if its corpus is empty. */
     if (start.missing != nullptr || (s->is_named && start.path == 0)) {
         near_start_close(&start);
@@ -76,7 +77,7 @@ static enum near_kind draw_kind(uint64_t *random) {
 /* A scenario builds its interesting state towards its end, and edits that interact are often close. */
 static struct near_edit draw_edit(const struct near_origin *o, const struct near_edits *others,
                                   uint64_t *random) {
-    enum { NEARBY_POINTS = 12 };
+    constexpr int NEARBY_POINTS = 12;
     const uint32_t end = o->start.body_count, way = random_below(random, 10);
     struct near_edit e = {.statement = end, .kind = draw_kind(random)};
     e.random = (uint32_t)random_next(random);
@@ -114,7 +115,9 @@ static void change_edits(const struct near_origin *o, struct near_edits *edits, 
 
 size_t near_search_mutate(struct near_search *s, char *input, size_t size, size_t size_max,
                           uint64_t random) {
-    enum { PLAIN_ONE_IN = 256, FRESH_EDITS_MAX = 4, SHARE_FACTOR = 2 };
+    constexpr int PLAIN_ONE_IN = 256;
+    constexpr int FRESH_EDITS_MAX = 4;
+    constexpr int SHARE_FACTOR = 2;
     struct near_edits edits;
     if (!s->is_named && (s->count == 0 || random_below(&random, PLAIN_ONE_IN) == 0))
         add_plain_start(s, &random);

@@ -17,7 +17,7 @@ struct near_origin {
     uint64_t cost;    /* The caller adds the steps of its runs. */
 };
 
-enum { NEAR_ORIGINS_MAX = 4096 };
+constexpr int NEAR_ORIGINS_MAX = 4096;
 
 /* It begins with zeros after its first two fields. */
 struct near_search {

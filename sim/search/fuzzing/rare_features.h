@@ -6,7 +6,7 @@
 #include "cluster/world/cluster.h"
 #include "counters.h"
 
-enum { FEATURES_REGIONS_MAX = 16 };
+constexpr int FEATURES_REGIONS_MAX = 16;
 
 struct features {
     struct counters regions[FEATURES_REGIONS_MAX];

@@ -36,7 +36,7 @@ static void keep_if_better(struct search *s, const struct plan *plan, double sco
 
 /* Reused runs are counted too. Their features thus become common, and other plans get their turn. */
 bool search_end_run(struct search *s, const struct plan *plan, uint64_t steps) {
-    enum { START_STEPS = 200 }; /* The fixed cost of a run. */
+    constexpr int START_STEPS = 200; /* The fixed cost of a run. */
     const double runs_averaged = 4;
     const struct novelty novelty = features_end_run(&s->features);
     const double score = plan != nullptr ? novelty.rarity / (double)(START_STEPS + steps) : 0;

@@ -12,7 +12,8 @@
 
 /* The first fresh runs show which features are rare. Afterwards, the kept plans get half of the steps,
  * which is all that they can cost a bug which they do not help. */
-enum { SEARCH_FRESH_FIRST = 100, SEARCH_PLANS_MAX = 32 };
+constexpr int SEARCH_FRESH_FIRST = 100;
+constexpr int SEARCH_PLANS_MAX = 32;
 
 struct search {
     struct change_sequences sequences; /* The caller gives it the events of each run. */

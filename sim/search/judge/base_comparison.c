@@ -112,7 +112,9 @@ static enum base_answer ask_base(struct comparer *c, struct compared *row,
     return result.answer;
 }
 
-static char *copy(const char *text) { return text != nullptr ? exit_if_null(strdup(text)) : nullptr; }
+static char *copy(const char *text) {
+    return text != nullptr ? exit_if_null(strdup(text)) : nullptr;
+}
 
 static struct finding *example_of(const struct comparer *c, size_t row) {
     return row < c->example_count ? c->examples[row] : nullptr;
@@ -280,7 +282,8 @@ static struct occurrence *next_to_examine(const struct comparer *c) {
     struct occurrence *best = nullptr;
     for (size_t i = 0; i < d->count; i++) {
         struct occurrence *o = wants_scenario(c, &d->rows[i]) ? next_seed(c, i) : nullptr;
-        if (o != nullptr && (best == nullptr || precedes(d, &d->rows[i], &d->rows[best->row]))) best = o;
+        if (o != nullptr && (best == nullptr || precedes(d, &d->rows[i], &d->rows[best->row])))
+            best = o;
     }
     return best;
 }
@@ -361,7 +364,8 @@ static void on_pair_progress(void *context, const struct campaign *campaign,
     uint64_t done = c->paired->seeds;
     (void)seconds;
     if (c->findings->options->is_quiet || !progress_line_is_due(line)) return;
-    if (campaign->picks == nullptr) progress_line_show(line, "%" PRIu64 " seeds", done + tally->runs);
+    if (campaign->picks == nullptr)
+        progress_line_show(line, "%" PRIu64 " seeds", done + tally->runs);
     else
         progress_line_show(line, "the base has run %" PRIu64 " of %" PRIu64 " seeds", tally->runs,
                            campaign_seeds(campaign));
@@ -370,7 +374,8 @@ static void on_pair_progress(void *context, const struct campaign *campaign,
 /* Batches double, so that a frequent bug is reported soon, and workers are seldom restarted. No run is
  * cut off, so a batch must fit into the time that is left. Returns 0 if none does. */
 static uint64_t batch_seeds(const struct paired_campaign *v, double seconds) {
-    enum { FIRST_SEEDS = 128, FIRST_TIMED_SEEDS = 8 };
+    constexpr int FIRST_SEEDS = 128;
+    constexpr int FIRST_TIMED_SEEDS = 8;
     const double limit = v->campaign->seconds;
     if (v->seeds == campaign_seeds(v->campaign)) return 0;
     if (v->seeds == 0) return limit > 0 ? FIRST_TIMED_SEEDS : FIRST_SEEDS;

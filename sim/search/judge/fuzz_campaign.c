@@ -358,7 +358,7 @@ static double head_start_seconds(const struct fuzzing *f) {
 }
 
 static void run_fuzzers(struct fuzzing *f) {
-    enum { POLL_US = 10 * 1000 };
+    constexpr int POLL_US = 10 * 1000;
     const struct campaign *c = &f->options->campaign;
     /* Most settings govern timers and random faults, which the bundled starts do not have. */
     const bool has_overrides = c->override_count + c->option_overrides.count > 0;

@@ -10,7 +10,8 @@
 #include "search/campaign/known.h"
 #include "search/triage/repro_command.h"
 
-enum { USUAL_NODES = 3, TEXT_SIZE = 4096 };
+constexpr int USUAL_NODES = 3;
+constexpr int TEXT_SIZE = 4096;
 
 /* ---- the scenario ---- */
 
@@ -46,7 +47,7 @@ static void add_faults(const struct node_impl *impl, struct text *t) {
 
 /* The periods have up to 1,024 election timeouts, or 256 if events are costly. */
 static void write_scenario(const struct campaign *c, uint32_t start_s, struct text *t) {
-    enum { CHEAP_EVENT_US = 20 };
+    constexpr int CHEAP_EVENT_US = 20;
     const bool is_cheap = node_facts(c->impl)->event_cost_us <= CHEAP_EVENT_US;
     const char *idle = is_cheap ? "expect no growth within 160s" : "expect no growth within 40s";
     const bool has_faults = choose_size(c) >= USUAL_NODES;
@@ -120,7 +121,8 @@ static void report_failure(const struct common_options *o, const char *text,
 }
 
 bool idle_test_run(const struct common_options *o, struct verdict *v) {
-    enum { START_S_MIN = 2, START_S_MAX = 18 };
+    constexpr int START_S_MIN = 2;
+    constexpr int START_S_MAX = 18;
     static struct job_result r;
     char text[TEXT_SIZE];
     for (uint32_t start_s = START_S_MIN; start_s <= START_S_MAX; start_s *= 3) {

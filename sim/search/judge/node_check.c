@@ -194,7 +194,8 @@ static bool add_bug(void *context, size_t index, const struct job_result *played
         verdict_add(&c->verdict, EXIT_NONDETERMINISTIC, "unrepeated", "%s: nondeterminism: %s",
                     r->path, unconfirmed);
     known_bug_decide(played, &c->node, r);
-    const struct known_entry *known = known_bug_has_failed(r) ? accept_known(c, &r->played) : nullptr;
+    const struct known_entry *known =
+        known_bug_has_failed(r) ? accept_known(c, &r->played) : nullptr;
     if (!known_bug_has_failed(r))
         ++*(r->verdict == BUG_INCONCLUSIVE ? &c->verdict.counts.skipped
                                            : &c->verdict.counts.passed);
@@ -271,7 +272,7 @@ static void add_own_failures(struct node_check *c, const struct proposal *p) {
 }
 
 bool node_check_propose(struct node_check *c, struct proposal *out) {
-    enum { SEEDS_DEFAULT = 500 };
+    constexpr int SEEDS_DEFAULT = 500;
     static struct campaign campaign; /* The proposal borrows both. */
     static struct trial_setup setup;
     campaign = c->options->campaign;

@@ -23,7 +23,7 @@
 #include "server_trial.h"
 
 /* A finding at the end of a timed campaign may be repeated, saved and shrunk for this much longer. */
-enum { FINDING_GRACE_SECONDS = 5 };
+constexpr int FINDING_GRACE_SECONDS = 5;
 
 static void on_killed(void *context, uint64_t seed, int signal_number) {
     progress_line_clear(&((struct run_findings *)context)->line);
@@ -166,7 +166,7 @@ static void report_result(struct run_findings *s, const struct campaign_result *
  * them, and has no part in the time limit. */
 static void test_idle_cluster(const struct common_options *o, const struct campaign_result *r,
                               struct verdict *v) {
-    enum { RUNS_MIN = 10 };
+    constexpr int RUNS_MIN = 10;
     if (!node_facts(o->campaign.impl)->has_description || o->campaign.shard > 1) return;
     if (r->tally.runs < RUNS_MIN || r->is_failed || v->code != EXIT_PASSED || interrupt_signal)
         return;

@@ -46,7 +46,7 @@ static void report_decoded(const struct server_trial *t) {
 
 /* An election takes one or two timeouts, and a few more if the votes are split. */
 static void check_failover(uint64_t took_us, uint64_t timeout_us, struct verdict *verdict) {
-    enum { TIMEOUTS_USUAL_MAX = 8 };
+    constexpr int TIMEOUTS_USUAL_MAX = 8;
     const bool is_short = took_us < timeout_us / 2;
     if (took_us == 0 || (!is_short && took_us <= TIMEOUTS_USUAL_MAX * timeout_us)) return;
     verdict_add(verdict, EXIT_PASSED, "election-timeout",

@@ -22,7 +22,7 @@ static void run_in_child(void *context) {
 }
 
 static bool start_child(struct shrink_driver *r) {
-    enum { SHRINK_HANG_SECONDS = 60 };
+    constexpr int SHRINK_HANG_SECONDS = 60;
     const uint32_t hang_seconds = r->input.hang_seconds;
     r->process =
         (struct subprocess){.work = run_in_child,

@@ -91,7 +91,8 @@ bool session_has_best(const struct session *a, size_t length_max) {
 /* A long scenario that will shrink at all usually halves every few dozen replays. The liveness phase
  * of a stall makes those costly, but would do so for any other run too. */
 static void give_up_if_stuck(struct session *a, struct reduction *r, struct budget b) {
-    enum { BUDGET_SHARES = 10, STALL_REPLAYS = 16 };
+    constexpr int BUDGET_SHARES = 10;
+    constexpr int STALL_REPLAYS = 16;
     struct shrinker *k = &a->shrinker;
     if (k->scenario.statement_count <= r->halved.statements / 2) {
         r->halved.statements = k->scenario.statement_count;

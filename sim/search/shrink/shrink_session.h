@@ -10,7 +10,7 @@
 #include "search/shrink/record/short_runs.h"
 #include "shrink_state.h"
 
-enum { USUAL_VOTERS = 3 };
+constexpr int USUAL_VOTERS = 3;
 
 /* The run that a scenario comes from. */
 struct source {
@@ -46,7 +46,7 @@ struct session {
     struct reduction *reduction; /* From session_begin() to session_end(); otherwise nullptr. */
     struct budget budget;        /* That of all searches without their own. */
     struct signature failure;    /* That of the input. */
-    struct short_runs runs;      /* Their `config` is nullptr unless the input is a campaign's seed. */
+    struct short_runs runs; /* Their `config` is nullptr unless the input is a campaign's seed. */
     struct best {
         struct scenario scenario; /* Owned; it has no statements at first. */
         struct source source;
@@ -57,7 +57,7 @@ struct session {
 
 void session_open(struct session *a, const struct shrink_input *input, struct shrink_state *state);
 /* An executable has strategies of its own, which share so many times the usual budget. */
-enum { SERVER_BUDGETS = 4 };
+constexpr int SERVER_BUDGETS = 4;
 static inline bool session_is_slow(const struct session *a) {
     return node_facts(a->input->impl)->is_slow;
 }
@@ -67,10 +67,9 @@ bool session_is_stopped(const struct session *a);
 bool session_has_best(const struct session *a, size_t length_max);
 /* Ranks scenarios by how hard they are to read. */
 size_t session_cost(const struct scenario *s);
-enum { SESSION_SHORT_MAX = 40 }; /* A result of this length ends the search for other runs. */
-enum {
-    SESSION_READABLE_MAX = 20
-}; /* One of this length ends an executable's search for a start. */
+constexpr int SESSION_SHORT_MAX = 40; /* A result of this length ends the search for other runs. */
+constexpr int SESSION_READABLE_MAX =
+    20; /* One of this length ends an executable's search for a start. */
 
 /* Records the input, or that other run. */
 void session_record(struct session *a, struct short_run run, struct budget *budget,

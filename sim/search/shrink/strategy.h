@@ -34,7 +34,7 @@ void strategy_timed_input(struct session *a, const struct strategy *row, struct 
 
 /* ---- for an executable (strategy_server.c) ---- */
 
-enum { OUTLINE_VARIANTS = 45 }; /* So many are worth trying before another start. */
+constexpr int OUTLINE_VARIANTS = 45; /* So many are worth trying before another start. */
 
 void strategy_torn_writes(struct session *a, const struct strategy *row, struct recording *input);
 void strategy_outline(struct session *a, const struct strategy *row, struct recording *input);

@@ -25,7 +25,8 @@ struct start {
     bool shares_budget; /* Its passes leave work for later starts. */
     bool may_give_up;
     bool uses_near_miss; /* If no variant has the failure, it edits one that has another. */
-    const struct option_values *options; /* They replace those of an outline's run; may be nullptr. */
+    const struct option_values
+        *options; /* They replace those of an outline's run; may be nullptr. */
 };
 
 static struct budget share_of(const struct session *a, uint64_t shares) {
@@ -38,7 +39,8 @@ static bool is_better(const struct session *a, const struct scenario *s, size_t 
            shrink_length(s) < shrink_length(&a->best.scenario) + slack;
 }
 
-enum { SEARCH_SHARES = 6, PASS_SHARES = 3 };
+constexpr int SEARCH_SHARES = 6;
+constexpr int PASS_SHARES = 3;
 
 /* The variant that has had another failure becomes the scenario, and its edits get a new share of the budget. */
 static bool start_from_near_miss(struct session *a, const struct start *start) {
@@ -114,7 +116,7 @@ static void shrink_timed(struct session *a, const struct strategy *row, struct s
 /* A torn write needs its crash at an exact moment, which no removal before it preserves. And one replay of an
  * executable with many crashes takes a large part of the budget. So such crashes are first tried alone. */
 void strategy_torn_writes(struct session *a, const struct strategy *row, struct recording *input) {
-    enum { TEARS_MAX = 3 };
+    constexpr int TEARS_MAX = 3;
     struct scenario s;
     for (size_t i = 0; i < TEARS_MAX && !session_has_best(a, SIZE_MAX); i++) {
         if (session_is_stopped(a) || !timed_tears_isolate(input, a->input->impl->name, i, &s))
@@ -158,7 +160,7 @@ void strategy_as_written(struct session *a, const struct strategy *row, struct r
 /* ---- other starts ---- */
 
 void strategy_short_runs(struct session *a, const struct strategy *row, struct recording *input) {
-    enum { RUNS_MAX = 3 };
+    constexpr int RUNS_MAX = 3;
     struct trials *t = &a->shrinker.trials;
     struct recording recorded;
     (void)input;
@@ -191,7 +193,7 @@ void strategy_resume_timed(struct session *a, const struct strategy *row, struct
 /* A scenario that forces its elections also fails with other seeds, which is worth a few statements. */
 void strategy_force_elections(struct session *a, const struct strategy *row,
                               struct recording *input) {
-    enum { SLACK = 4 };
+    constexpr int SLACK = 4;
     struct recording recorded;
     (void)row;
     (void)input;

@@ -78,7 +78,8 @@ static bool is_longer_than_scenario(const struct session *a) {
 
 /* ---- the table ---- */
 
-enum { FEW_VARIANTS = 64, VARIANTS_MAX = 400 };
+constexpr int FEW_VARIANTS = 64;
+constexpr int VARIANTS_MAX = 400;
 
 /* clang-format off */
 static const struct strategy strategies[] = {

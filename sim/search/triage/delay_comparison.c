@@ -8,7 +8,7 @@
 #include "node/catalog/node_facts.h"
 #include "search/campaign/job.h"
 
-enum { DELAYS_MAX = 4096 };
+constexpr int DELAYS_MAX = 4096;
 
 struct delay_list {
     struct observer observer;

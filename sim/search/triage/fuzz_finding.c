@@ -157,7 +157,7 @@ void fuzz_finding_close(struct fuzz_finding *f) {
 
 static void print_further_replays(const struct run_end *first, const struct common_options *o,
                                   const struct known_list *known, struct failing_input input) {
-    enum { REPLAYS = 8 };
+    constexpr int REPLAYS = 8;
     static struct fuzz_finding again;
     uint32_t replays = 1, failures = first->signature[0] != 0;
     bool do_differ = false;
@@ -262,7 +262,8 @@ static bool choose_path(const struct fuzz_finding *f, const struct common_option
 static bool save_fuzzed_run(const struct fuzz_finding *f, const char *origin, const char *path) {
     struct saved_run a;
     struct saved_run_error error;
-    if (!run_record_describe(f->record, nullptr, &f->file.run, &f->outcome, origin, &a)) return false;
+    if (!run_record_describe(f->record, nullptr, &f->file.run, &f->outcome, origin, &a))
+        return false;
     bool is_saved = saved_run_save(path, &a, &error);
     free(a.actions);
     return is_saved || output_fail("%s", error.text);

@@ -7,7 +7,7 @@
 #include "node/catalog/node_language.h"
 #include "search/campaign/divergence.h"
 
-enum { DELAY_PLACE_SIZE = 200 };
+constexpr int DELAY_PLACE_SIZE = 200;
 
 /* The first delay of a task that differs between the runs. A place is empty if its run has no delay then. */
 struct moved_delay {

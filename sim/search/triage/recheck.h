@@ -16,7 +16,7 @@
 #include "common_options.h"
 #include "search/campaign/verdict.h"
 
-enum { RECHECK_SCENARIOS_MAX = 100 }; /* The oldest ones are forgotten. */
+constexpr int RECHECK_SCENARIOS_MAX = 100; /* The oldest ones are forgotten. */
 
 /* It is all zeros without --recheck. recheck_add() and recheck_end() then do nothing. */
 struct recheck {

@@ -99,7 +99,7 @@ static void name_default_node(struct scenario *s) {
 /* Until the test has failed, it is not known what it depends on. Of a scenario that expects its failure,
  * only the check is known. */
 static void make_test(const struct common_options *o, struct scenario *s) {
-    enum { UNMEASURED_SEEDS = 16 };
+    constexpr int UNMEASURED_SEEDS = 16;
     enum check_id check;
     for (struct statement *line = s->statements; line < s->statements + s->statement_count; line++)
         if (line->form == FORM_KEPT && line->seeds == 0) line->seeds = UNMEASURED_SEEDS;
@@ -115,7 +115,7 @@ static void make_test(const struct common_options *o, struct scenario *s) {
 struct test_trial {
     const struct node_impl *impl; /* nullptr: the test was not tried. */
     struct job_result result;
-    const char *need;                      /* Why a replay will skip the test; nullptr: it will not. */
+    const char *need; /* Why a replay will skip the test; nullptr: it will not. */
     char signature[OUTCOME_SIGNATURE_MAX]; /* Empty unless a check has failed, or a node crashed. */
     struct reliability reliability;        /* It has no trials if it was not measured. */
 };

@@ -150,7 +150,7 @@ const char *repro_options(const struct campaign *campaign) {
 /* ---- file names ---- */
 
 void repro_node_name(const struct node_impl *impl, struct text *out) {
-    enum { NAME_MAX_LENGTH = 40 };
+    constexpr int NAME_MAX_LENGTH = 40;
     static const char mutant[] = "mutant:";
     struct node_name parts;
     char without_model[NODE_NAME_SIZE];

@@ -15,10 +15,10 @@
 #include "shrink_progress.h"
 
 /* A node's panic messages could make every signature distinct. */
-enum { SHRUNK_SIGNATURES_MAX = 100 };
+constexpr int SHRUNK_SIGNATURES_MAX = 100;
 /* Passing campaigns pay for the test of an entry's conditions too, so it gets only a few seconds. A run that is not fully
  * shrunk keeps more of its conditions. */
-enum { CONDITIONS_BUDGET = SHRINK_BUDGET / 10 };
+constexpr int CONDITIONS_BUDGET = SHRINK_BUDGET / 10;
 
 static void count_time(struct run_findings *s, enum time_purpose purpose, double start) {
     s->time_use.seconds[purpose] += clock_seconds() - start;
@@ -244,7 +244,8 @@ void run_findings_investigate(void *context, const struct known_entry *entry, st
     char paths[OUTPUT_COMMAND_MAX];
     struct text scenarios = text_begin(paths, sizeof paths);
     const uint64_t *other = shrink_known_runs(s, entry, 4 * (uint64_t)SHRINK_BUDGET, &scenarios);
-    if (other != nullptr) text_add(advice, "Seed %" PRIu64 " has another cause: see%s", *other, paths);
+    if (other != nullptr)
+        text_add(advice, "Seed %" PRIu64 " has another cause: see%s", *other, paths);
     else if (scenarios.length > 0)
         text_add(advice, "Compare these shrunk runs with the known bug:%s", paths);
     else known_policy_advise(s->options->program, &s->options->campaign, entry, advice);

@@ -21,7 +21,10 @@ static size_t size_of(size_t capacity) {
 /* Memory that is not used is only reserved. */
 struct choice_list *run_record_new(uint32_t nodes, uint32_t steps) {
     const size_t most = (size_t)1 << 26; /* The limit of the reader of saved runs. */
-    enum { LIVENESS_STEPS = 100000, STEP_CHOICES = 16, NODE_CHOICES = 8 }; /* Generous guesses. */
+    /* Generous guesses. */
+    constexpr int LIVENESS_STEPS = 100000;
+    constexpr int STEP_CHOICES = 16;
+    constexpr int NODE_CHOICES = 8;
     size_t capacity =
         ((size_t)steps + LIVENESS_STEPS) * (STEP_CHOICES + NODE_CHOICES * (size_t)nodes);
     if (capacity > most) capacity = most;
@@ -50,7 +53,8 @@ struct recorded_text {
 /* The scenario of a stall leaves out the actions of its liveness phase, which are most of them. Other
  * findings come early in that phase. */
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
-    enum { LIVENESS_STATEMENTS_MAX = 20000, STATEMENTS_MAX = 1000000 };
+    constexpr int LIVENESS_STATEMENTS_MAX = 20000;
+    constexpr int STATEMENTS_MAX = 1000000;
     struct scenario_record *a = (struct scenario_record *)self;
     const size_t count = a->scenario.statement_count, from = a->recorder.liveness_from;
     a->is_cut = count >= STATEMENTS_MAX || (from > 0 && count >= from + LIVENESS_STATEMENTS_MAX);

@@ -6,7 +6,7 @@
 
 #include "base/os/shared_memory.h"
 
-enum { LAST_OF_FINDING = 20 };
+constexpr int LAST_OF_FINDING = 20;
 
 static enum trace_format format_of(const struct common_options *o) {
     if (o->format == OUTPUT_JSON) return TRACE_JSON;

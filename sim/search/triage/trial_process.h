@@ -13,7 +13,7 @@
 /* ---- in the parent ---- */
 
 /* The findings of a command mostly have one cause, and each diagnosis may take minutes. */
-enum { TRIAL_DIAGNOSES_MAX = 3 };
+constexpr int TRIAL_DIAGNOSES_MAX = 3;
 
 struct trial_subject {
     const struct node_impl *impl;

@@ -11,7 +11,7 @@
 #include "search/conformance/machine_suite.h"
 #include "search/judge/other_verdicts.h"
 
-enum { TESTS_MAX = 16 };
+constexpr int TESTS_MAX = 16;
 
 struct test_outcome {
     const struct machine_test *test;
@@ -26,8 +26,8 @@ static void print_json(const struct test_outcome *t) {
     json_put_string(&w, "shows", t->test->description);
     json_put_string(&w, "answer",
                     t->missing != nullptr ? "not supported"
-                    : has_failed       ? "failed"
-                                       : "held");
+                    : has_failed          ? "failed"
+                                          : "held");
     json_put_string(&w, "needs", t->missing);
     json_put_string(&w, "reason", has_failed ? t->result.text : nullptr);
     json_put_string(&w, "cause", has_failed ? t->result.cause : nullptr);
@@ -38,8 +38,8 @@ static void print_json(const struct test_outcome *t) {
 static void print_text(const struct test_outcome *t) {
     bool has_failed = t->result.has_failed;
     enum output_style style = t->missing != nullptr ? STYLE_PLAIN
-                              : has_failed       ? STYLE_BAD
-                                                 : STYLE_GOOD;
+                              : has_failed          ? STYLE_BAD
+                                                    : STYLE_GOOD;
     const char *word = t->missing != nullptr ? "skip" : has_failed ? "FAIL" : "ok";
     printf("%s%-4s%s  %s", output_style(stdout, style), word, output_style(stdout, STYLE_PLAIN),
            t->test->description);

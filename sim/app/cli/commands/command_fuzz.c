@@ -9,7 +9,7 @@
 
 /* The target skips a plan that conflicts with --set. That is an error only if all plans do. */
 static bool check_settings(const struct campaign *c) {
-    enum { SEEDS = 100 };
+    constexpr int SEEDS = 100;
     const char *problem = nullptr;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct cluster_config config;

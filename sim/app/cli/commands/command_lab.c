@@ -15,7 +15,7 @@
 #include "commands.h"
 
 /* The given options, and room for the words that this file and the builder add. */
-enum { WORDS_MAX = OPTIONS_GIVEN_MAX + 16 };
+constexpr int WORDS_MAX = OPTIONS_GIVEN_MAX + 16;
 
 struct words {
     char *items[WORDS_MAX + 1]; /* Owned, up to a nullptr. */

@@ -42,7 +42,7 @@ enum exit_code command_line_coverage(const struct options *o) {
     snprintf(script, sizeof script, "%s/coverage/line_coverage.sh", sdk);
     const char *const fixed[] = {script,  o->common.program, o->common.out_dir,
                                  o->file, o->checkout,       o->library};
-    enum { FIXED = sizeof fixed / sizeof fixed[0] };
+    constexpr int FIXED = sizeof fixed / sizeof fixed[0];
     char *words[FIXED + OPTIONS_GIVEN_MAX + 1] = {0};
     size_t count = 0;
     for (; count < FIXED; count++) words[count] = copy_or_empty(fixed[count]);

@@ -35,7 +35,7 @@ static void list_checks(void) {
 }
 
 static void list_signatures(void) {
-    enum { WIDTH = 49 }; /* The longest signature. */
+    constexpr int WIDTH = 49; /* The longest signature. */
     FOR_EACH_MESSAGE (id) {
         const struct violation_message *m = &message_table[id];
         const char *check = check_table[m->check].name;
@@ -45,7 +45,7 @@ static void list_signatures(void) {
 
 /* Messages with the same variants are listed together. */
 static void list_family(enum variant_id first) {
-    enum { WIDTH = 28 }; /* The longest name. */
+    constexpr int WIDTH = 28; /* The longest name. */
     bool may_be_blocked = false;
     FOR_EACH_MESSAGE (i) {
         if (!variant_is_of(first, i)) continue;
@@ -304,7 +304,7 @@ static const struct topic topics[] = {
     {"values", list_values},         {"faults", list_faults},
     {"flags", list_flags},           {"json", list_json},
 };
-enum { TOPIC_COUNT = sizeof topics / sizeof topics[0] };
+constexpr int TOPIC_COUNT = sizeof topics / sizeof topics[0];
 
 /* The help omits these: the keys of the JSON summary, and the files that sim/app/manual/meson.build
  * generates. It also omits the dialects, which test raftsim itself. */
@@ -313,7 +313,7 @@ static const struct topic unlisted[] = {
     {"completions-bash", list_bash},   {"completions-zsh", list_zsh},
     {"completions-fish", list_fish},
 };
-enum { UNLISTED_COUNT = sizeof unlisted / sizeof unlisted[0] };
+constexpr int UNLISTED_COUNT = sizeof unlisted / sizeof unlisted[0];
 
 static bool list_topic(const struct topic *table, size_t count, const char *name) {
     for (size_t i = 0; i < count; i++) {

@@ -27,7 +27,7 @@
 #include "commands.h"
 
 static const char *const languages[] = {"c", "cpp", "rust", "go", "python", "java", "server"};
-enum { TEMPLATE_LANGUAGE_COUNT = sizeof languages / sizeof languages[0] };
+constexpr int TEMPLATE_LANGUAGE_COUNT = sizeof languages / sizeof languages[0];
 
 /* ---- copying ---- */
 
@@ -158,7 +158,7 @@ static int remove_content(const char *path, const struct stat *status, int type,
 
 /* After a failure the directory is absent or empty, as it was before, so the command can be repeated. */
 static bool create_project(const char *language, const char *project, struct text *commands) {
-    enum { DESCRIPTORS_MAX = 8 };
+    constexpr int DESCRIPTORS_MAX = 8;
     char inside[PATH_MAX]; /* The project may be named by a link, which nftw() does not follow. */
     if (!join(inside, project, ".")) return false;
     bool is_new = mkdir(project, 0777) == 0;

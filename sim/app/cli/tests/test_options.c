@@ -11,7 +11,8 @@
 #include "reports/play/play_page.h"
 #include "search/triage/repro_command.h"
 
-enum { LINE_SIZE = 1024, WORDS_MAX = 64 };
+constexpr int LINE_SIZE = 1024;
+constexpr int WORDS_MAX = 64;
 
 /* The options borrow from a buffer that the next call overwrites. */
 static bool parse_line(struct options *o, const char *line) {
@@ -154,7 +155,8 @@ Test(options, every_option_that_changes_a_campaign_is_reproduced) {
         if (strcmp(row->name, "level") ==
             0) { /* It is printed as the setting that it stands for. */
             o = parsed("run --level 1");
-            cr_expect(strstr(repro_of(&o.common.campaign, printed), " --set observe=role") != nullptr);
+            cr_expect(strstr(repro_of(&o.common.campaign, printed), " --set observe=role") !=
+                      nullptr);
             continue;
         }
         unsigned char before[sizeof o.common.campaign];

@@ -146,7 +146,8 @@ static bool has_word(struct lookup *l, const char *pattern) {
 }
 
 static void look_up_form(struct lookup *l, const struct grammar_row *row, bool *has_heading) {
-    enum { INDENT = 6, WIDTH = 100 };
+    constexpr int INDENT = 6;
+    constexpr int WIDTH = 100;
     if (!has_word(l, row->pattern)) return;
     if (!*has_heading) {
         begin_paragraph(l);

@@ -12,7 +12,7 @@
 #include "base/os/warning.h"
 
 void gallery_guide_read(struct gallery_guide *g, const char *directory) {
-    enum { GUIDE_MAX = 1 << 20 };
+    constexpr int GUIDE_MAX = 1 << 20;
     char path[PATH_MAX], cause[200];
     struct text problem = text_begin(cause, sizeof cause);
     size_t size;

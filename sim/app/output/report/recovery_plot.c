@@ -4,7 +4,7 @@
 
 #include <inttypes.h>
 
-enum { BARS = RECOVERY_BUCKETS / RECOVERY_DOUBLING };
+constexpr int BARS = RECOVERY_BUCKETS / RECOVERY_DOUBLING;
 
 static double start_of(uint32_t bar) {
     return recovery_timeouts(recovery_bucket_start(bar * RECOVERY_DOUBLING));

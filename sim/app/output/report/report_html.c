@@ -38,11 +38,13 @@ static uint32_t line_of(const void *context) {
 }
 
 /* Of a longer run, a report shows only this many steps from the start and from the end. */
-enum { STEPS_HEAD = 20000, STEPS_TAIL = 180000 };
+constexpr int STEPS_HEAD = 20000;
+constexpr int STEPS_TAIL = 180000;
 
 /* A stall cites steps from long before its end, so the head grows to include them if it can. */
 static void leave_gap(struct timeline *t, uint64_t steps, const struct violation *v) {
-    enum { KEPT = STEPS_HEAD + STEPS_TAIL, MARGIN = 1000 };
+    constexpr int KEPT = STEPS_HEAD + STEPS_TAIL;
+    constexpr int MARGIN = 1000;
     if (steps <= KEPT) return;
     uint64_t head = STEPS_HEAD;
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
@@ -220,7 +222,7 @@ static bool is_comparable(const struct node_impl *impl, const char *check) {
            node_find(mutant->stepped_name) == node;
 }
 
-enum { RUNS_MAX = 4 };
+constexpr int RUNS_MAX = 4;
 
 /* The report opens with the run that was added first. */
 static void add_run(struct page_run runs[], size_t *count, enum page_role role, struct view *view) {
@@ -282,7 +284,8 @@ static bool shrink_run(const struct report_run *run, struct shrink_result *resul
 static const char *find_shrunk(const char *file, const struct shrink_result *r, char *path,
                                size_t size) {
     path_beside(file, ".scn", path, size);
-    return r->text != nullptr && store_holds(path, STORE_SCENARIO, r->text, r->size) ? path : nullptr;
+    return r->text != nullptr && store_holds(path, STORE_SCENARIO, r->text, r->size) ? path
+                                                                                     : nullptr;
 }
 
 bool report_html(struct report_run *run, const char *path) {

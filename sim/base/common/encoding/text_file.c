@@ -9,7 +9,8 @@
 #include "base/common/shortage.h"
 
 char *text_file_read_bytes(const char *path, size_t size_max, size_t *size, struct text *problem) {
-    enum { KIB = 1024, MIB = KIB * KIB };
+    constexpr int KIB = 1024;
+    constexpr int MIB = KIB * KIB;
     FILE *in = fopen(path, "re");
     char *bytes = nullptr;
     int error = in == nullptr ? errno : 0;

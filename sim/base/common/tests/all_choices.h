@@ -8,7 +8,7 @@
 
 #include "base/common/choice.h"
 
-enum { ALL_CHOICES_DEPTH_MAX = 64 };
+constexpr int ALL_CHOICES_DEPTH_MAX = 64;
 
 struct all_choices {
     struct choices source; /* First, because the function that answers receives this member. */

@@ -7,7 +7,7 @@
 
 static const uint64_t numbers[] = {
     0, 1, 127, 128, 300, 1u << 14, UINT32_MAX, 1ull << 56, UINT64_MAX - 1, UINT64_MAX};
-enum { NUMBER_COUNT = sizeof numbers / sizeof numbers[0] };
+constexpr int NUMBER_COUNT = sizeof numbers / sizeof numbers[0];
 
 Test(bytes, come_back) {
     unsigned char data[NUMBER_COUNT * 20];

@@ -77,7 +77,7 @@ Test(choice, stream_is_splitmix64) {
 
 /* ---- random ---- */
 
-enum { DRAWS = 200000 };
+constexpr int DRAWS = 200000;
 
 /* Within five standard deviations of what the fraction num / 2^32 gives: |d|^2 <= 25 n p (1 - p).
  */
@@ -170,7 +170,7 @@ Test(choice, random_same_seed_same_stream) {
  * to a source that records and to a source that does not; the record then holds each choice
  * with two or more answers, even for labels without probabilities, and no other. */
 Test(choice, recording_changes_no_answer) {
-    enum { CHOICE_COUNT = 2000 };
+    constexpr int CHOICE_COUNT = 2000;
     static struct choice items[CHOICE_COUNT];
     for (uint64_t seed = 0; seed < 200; seed++) {
         uint64_t random = seed;
@@ -195,7 +195,7 @@ Test(choice, recording_changes_no_answer) {
 /* Goal: a full list stays within its array and counts the choices it missed. Method: canaries
  * past every capacity. */
 Test(choice, full_list_counts_what_it_does_not_keep) {
-    enum { CHOICE_COUNT = 40 };
+    constexpr int CHOICE_COUNT = 40;
     for (size_t capacity = 0; capacity < CHOICE_COUNT; capacity++) {
         struct choice items[CHOICE_COUNT];
         memset(items, 0xee, sizeof items);
@@ -272,7 +272,7 @@ Test(choice, phases_change_probabilities_at_their_steps) {
 
 /* ---- replay ---- */
 
-enum { REPLAYED = 300 };
+constexpr int REPLAYED = 300;
 
 /* Takes random choices from a source and records them. All have at least two answers. */
 static void record_some(struct choices *c, uint64_t seed, struct choice *items) {
@@ -323,7 +323,7 @@ Test(choice, replay_answers_as_recorded) {
 /* Goal: a replay of another run is noticed. Method: at every position, ask for another label,
  * subject or bound; from there on all answers are 0, although all recorded answers are above 0. */
 Test(choice, replay_notices_another_choice) {
-    enum { COUNT = 20 };
+    constexpr int COUNT = 20;
     struct choice items[COUNT];
     for (uint16_t i = 0; i < COUNT; i++)
         items[i] = (struct choice){.label = CHOICE_LOSS, .subject = i, .bound = 5, .value = 4};
@@ -455,7 +455,8 @@ struct tree {
     uint64_t seed;
     uint32_t depth_max; /* The depth of the odometer: choices beyond it answer 0. */
 };
-enum { TREE_CHOICES_MAX = 7, TREE_PATHS_MAX = 20000 };
+constexpr int TREE_CHOICES_MAX = 7;
+constexpr int TREE_PATHS_MAX = 20000;
 
 struct path {
     uint32_t count, answers[TREE_CHOICES_MAX];

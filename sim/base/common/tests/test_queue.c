@@ -89,7 +89,8 @@ static void drain_both(void) {
 /* ---- random operations ---- */
 
 /* As in a cluster, keys below TIMERS_FROM may be pending many times, the others at most once. */
-enum { TIMERS_FROM = 256, TIMERS = 12 };
+constexpr int TIMERS_FROM = 256;
+constexpr int TIMERS = 12;
 
 struct weather {
     uint64_t due_range;
@@ -189,7 +190,7 @@ static void fill(uint32_t count, uint64_t due_us) {
  * Method: equal times come out as pushed; an event that is set again to the same time goes to
  * the end. */
 Test(queue, ties_keep_their_order) {
-    enum { COUNT = 50 };
+    constexpr int COUNT = 50;
     for (uint32_t moved = 0; moved < COUNT; moved++) {
         fill(COUNT, 7);
         struct event again = {.due_us = 7, .key = TIMERS_FROM + moved, .item = 1000};

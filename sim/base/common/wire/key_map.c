@@ -19,7 +19,7 @@ static uint32_t *slot_of(const struct key_map *map, const struct map_key *key) {
 }
 
 static void grow(struct key_map *map) {
-    enum { SLOTS_MIN = 64 };
+    static constexpr int SLOTS_MIN = 64;
     const uint32_t count = map->slots.count == 0 ? SLOTS_MIN : 2 * map->slots.count;
     map->slots.count = 0;
     sparse_array_at(&map->slots, count - 1, sizeof(uint32_t));

@@ -28,7 +28,7 @@ static void confine_thread(void) {
 
 /* The new thread begins with all signals blocked. A node gets as much stack as in a worker. */
 static pthread_t start_thread(void *(*run)(void *), void *context) {
-    enum { STACK_SIZE = 9 << 20 };
+    constexpr int STACK_SIZE = 9 << 20;
     pthread_t thread;
     pthread_attr_t attributes;
     sigset_t all, blocked;

@@ -35,7 +35,8 @@ void restriction_allow(const char *path) {
 }
 
 /* Versions 2 and 3 of Landlock have added these rights, which older headers lack. */
-enum { ACCESS_REFER = 1 << 13, ACCESS_TRUNCATE = 1 << 14 };
+constexpr int ACCESS_REFER = 1 << 13;
+constexpr int ACCESS_TRUNCATE = 1 << 14;
 
 /* A path that is missing, or that leads to a pipe, needs no rule. Only a directory can have the rights to change names. */
 static void add_rule(int ruleset, const char *path, uint64_t rights) {
@@ -76,7 +77,10 @@ static struct os_error apply_landlock(long version, bool is_jvm) {
 #endif
 
 /* These have the same number on every processor, and are newer than many headers. */
-enum { FCHMODAT2 = 452, SETXATTRAT = 463, REMOVEXATTRAT = 466, FILE_SETATTR = 469 };
+constexpr int FCHMODAT2 = 452;
+constexpr int SETXATTRAT = 463;
+constexpr int REMOVEXATTRAT = 466;
+constexpr int FILE_SETATTR = 469;
 
 enum {
     ALLOW = SECCOMP_RET_ALLOW,
@@ -159,7 +163,8 @@ static struct sock_filter *put_test(struct sock_filter *at, size_t offset, uint3
 /* Only the lower half of an argument is tested, which comes first on both processors. The calls of a 32-bit program
  * have other numbers, and are left to Landlock. */
 static struct os_error apply_filter(bool has_truncate_right, bool is_jvm) {
-    enum { TEST_SIZE = 3, ROW_COUNT = sizeof rows / sizeof rows[0] };
+    constexpr int TEST_SIZE = 3;
+    constexpr int ROW_COUNT = sizeof rows / sizeof rows[0];
     struct sock_filter code[(ROW_COUNT + 1) * (2 * TEST_SIZE + 1)], *at = code;
     const struct sock_filter allow = BPF_STMT(BPF_RET | BPF_K, ALLOW);
     at = put_test(at, offsetof(struct seccomp_data, arch), UINT32_MAX, ARCHITECTURE, 0);

@@ -75,7 +75,9 @@ static int remove_entry(const char *path, const struct stat *status, int type, s
 
 /* A signal to the command's process group must spare this child. Dying nodes may still create files for a moment. */
 static void clean(void *unused) {
-    enum { DESCRIPTORS_MAX = 8, TRIALS_MAX = 100, PAUSE_US = 5000 };
+    constexpr int DESCRIPTORS_MAX = 8;
+    constexpr int TRIALS_MAX = 100;
+    constexpr int PAUSE_US = 5000;
     sigset_t ends;
     (void)unused;
     sigemptyset(&ends);

@@ -20,7 +20,8 @@ static pid_t reading_process; /* A child must not take the reports of its parent
 static uint64_t event_count;
 
 /* Watches are scarce, so only the first one and the latest ones are kept. */
-enum { TOP_WATCH = 1, WATCHES_MAX = 1024 };
+constexpr int TOP_WATCH = 1;
+constexpr int WATCHES_MAX = 1024;
 
 static char **path_of(int watch) {
     static char *top_copy, *latest[WATCHES_MAX];
@@ -78,9 +79,8 @@ static const char *take_report(const struct inotify_event *report, bool is_start
 }
 
 const char *temporary_state_after_event(bool is_start) {
-    enum {
-        EARLY_EVENTS = 500
-    }; /* A node stores its first vote in one of these. Later, a test is rare. */
+    constexpr int EARLY_EVENTS =
+        500; /* A node stores its first vote in one of these. Later, a test is rare. */
     struct stat status;
     event_count++;
     if (reports < 0 && top >= 0 &&

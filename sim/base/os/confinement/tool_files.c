@@ -124,7 +124,7 @@ static void redirect_log(const char *name) {
          place[PATH_MAX];
     int length = 0;
     if (at == nullptr || (sscanf(at, "log_path=%*[\"']%4095[^\"']%*c%n", path, &length) != 1 &&
-                       sscanf(at, "log_path=%4095[^:, ]%n", path, &length) != 1))
+                          sscanf(at, "log_path=%4095[^:, ]%n", path, &length) != 1))
         return;
     if (strcmp(path, "stderr") == 0 || strcmp(path, "stdout") == 0 ||
         !temporary_outbox_path(path, place))
@@ -168,7 +168,7 @@ void tool_files_begin(void) {
 static const char *allow_cache(const char *parent, const char *name) {
     const char *home = variable("HOME", "/nonexistent");
     char *path = parent != nullptr ? format("%s/raftsim/%s/", parent, name)
-                                : format("%s/.cache/raftsim/%s/", home, name);
+                                   : format("%s/.cache/raftsim/%s/", home, name);
     if ((parent == nullptr && access(home, F_OK) != 0) || !store_make_directories(path) ||
         access(path, W_OK) != 0)
         return nullptr;
@@ -197,7 +197,7 @@ void tool_files_add_program(const char *path, bool is_jvm) {
 
 /* The descriptor stays open, and the program's own children find the library through it too. */
 static void preload(void) {
-    enum { DESCRIPTOR_MIN = 100 }; /* A script may use the low ones. */
+    constexpr int DESCRIPTOR_MIN = 100; /* A script may use the low ones. */
     const int memory = memfd_create("raftsim-preload", MFD_CLOEXEC);
     if (preload_library_size == 0 || write(memory, preload_library, preload_library_size) < 0)
         return;

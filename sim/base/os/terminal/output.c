@@ -28,7 +28,7 @@ char *output_buffer_end(struct output_buffer *b) {
 
 /* A nested item is indented by two columns, so a continuation needs more. */
 void output_buffer_print(struct output_buffer *b, FILE *out) {
-    enum { CONTINUATION = 4 };
+    constexpr int CONTINUATION = 4;
     char *text = output_buffer_end(b);
     for (char *rest = text; rest != nullptr && *rest != 0;) {
         const char *line = strsep(&rest, "\n");
@@ -64,7 +64,7 @@ void output_lines(FILE *out, const char *heading, const char *lines) {
 }
 
 void output_wrapped(FILE *out, const char *label, const char *text) {
-    enum { WIDTH_MAX = 100 };
+    constexpr int WIDTH_MAX = 100;
     const size_t width = line_wrap_width(out);
     char line[OUTPUT_COMMAND_MAX];
     snprintf(line, sizeof line, "%s%s", label, text);

@@ -10,7 +10,7 @@
 #include "base/os/intercept.h"
 
 /* No real wall clock shows a time in the first day of 1970. */
-enum { DAY = 86400 };
+constexpr int DAY = 86400;
 static struct simulated_libc libc = {.monotonic_us = 1000002, .wall_us = 3000004, .random = 1};
 
 Test(intercept, clocks) {

@@ -6,7 +6,7 @@
 
 /* Method: glibc's calloc() bypasses the thread cache, in which free() then leaves the block. */
 Test(leak_check, counts_only_live_blocks) {
-    enum { SIZE = 700 };
+    constexpr int SIZE = 700;
     uint64_t before = leak_check_allocated_bytes();
     void *volatile block = calloc(1, SIZE);
     uint64_t allocated = leak_check_allocated_bytes();

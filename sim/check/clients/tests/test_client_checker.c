@@ -134,7 +134,7 @@ Test(limits, an_open_acknowledgement_is_not_forgotten_in_silence) {
 
 /* A command without a request is as old as the run, unless the checker may have forgotten that request. */
 Test(commands, one_that_may_be_forgotten_is_not_judged) {
-    enum { FIRST_OTHER = 100 };
+    constexpr int FIRST_OTHER = 100;
     for (int is_full = 0; is_full <= 1; is_full++) {
         client_checker_reset(&c);
         for (uint64_t i = 0; is_full && i < OPERATIONS_MAX; i++) propose(FIRST_OTHER + i);

@@ -32,7 +32,8 @@ static tree_id add_entry(tree_id parent, uint64_t term, uint64_t command, tree_i
 
 /* ---- the naive twin ---- */
 
-enum { PATH_MAX_LENGTH = 48, LIVE_MAX = 400 };
+constexpr int PATH_MAX_LENGTH = 48;
+constexpr int LIVE_MAX = 400;
 
 /* A record: all entries from index 1 to its own. */
 struct path {
@@ -202,7 +203,7 @@ Test(entry_tree, distinguishes_rivals) {
 /* Goal: every word of an entry counts in tree_body(). Method: all pairs of entries of any type
  * that differ a little in some of their words. */
 Test(entry_tree, body_sees_every_word) {
-    enum { COUNT = 4 * 3 * 3 * 3 };
+    constexpr int COUNT = 4 * 3 * 3 * 3;
     uint64_t bodies[COUNT];
     for (uint32_t i = 0; i < COUNT; i++) {
         struct node_entry entry = {.type = i % 4};
@@ -250,7 +251,9 @@ Test(entry_tree, full_span_gives_no_record) {
  * makes room for a new one. */
 Test(entry_tree, full_records_give_none) {
     reset_tree();
-    enum { COUNT = TREE_RECORDS_MAX - 2, ROW = 64 }; /* Without the root and `first`. */
+    /* Without the root and `first`. */
+    constexpr int COUNT = TREE_RECORDS_MAX - 2;
+    constexpr int ROW = 64;
     tree_id rival, first = add(TREE_ROOT, 1, 0), parent = first, last = first;
     for (uint64_t i = 1; i <= COUNT; i++) {
         if (i % ROW == 0) parent = last;
@@ -270,7 +273,7 @@ Test(entry_tree, full_records_give_none) {
  * slides over many times the span; it uses no more records than the window holds, and each is
  * found. */
 Test(entry_tree, sliding_window_never_fills) {
-    enum { WINDOW = 100 };
+    constexpr int WINDOW = 100;
     reset_tree();
     tree_id trail[WINDOW], id = TREE_ROOT;
     for (uint64_t i = 1; i <= 10 * TREE_INDEXES_MAX; i++) {

@@ -7,7 +7,7 @@
 
 /* False: the chain does not reach that far, in either direction. */
 static bool is_in_reach(struct checks *k, uint64_t index) {
-    enum { REACH = TREE_INDEXES_MAX / 2 };
+    constexpr int REACH = TREE_INDEXES_MAX / 2;
     uint64_t applied = k->chain.applied;
     if (index > applied ? index - applied < REACH : applied - index < REACH) return true;
     k->found.undecided = "an applied index that is too far from the others";

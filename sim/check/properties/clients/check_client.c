@@ -7,7 +7,7 @@
 #include <assert.h>
 
 /* The number of last commands of which it is known whether they were executed. */
-enum { WINDOW = 64 };
+constexpr int WINDOW = 64;
 
 /* True also for commands before the window: they may have been executed. */
 static bool may_be_executed(const struct client_shadow *s, uint64_t number) {

@@ -86,7 +86,8 @@ static uint64_t oldest_config_index(const struct checks *k, const struct observa
  * the entry are asked first, and only as many as a quorum needs. */
 static node_set probed_on(struct checks *k, const struct observation *o, tree_id record,
                           uint64_t oldest) {
-    enum { FIRST_COMMITS = 2, ENTRIES_PER_PROBE = 32 };
+    constexpr int FIRST_COMMITS = 2;
+    constexpr int ENTRIES_PER_PROBE = 32;
     uint64_t index = o->after->commit, term = record_of(k, record)->term;
     bool is_due = ++k->nodes[o->node].commit_count <= FIRST_COMMITS ||
                   index / ENTRIES_PER_PROBE != o->before->commit / ENTRIES_PER_PROBE;
@@ -198,7 +199,8 @@ static void report_inferred(struct checks *k, const struct observation *o, node_
     uint64_t index = o->after->commit;
     tree_id record = shadow_at(&k->nodes[o->node].memory, index);
     const struct leader_record *l = leader_of(k, o->after->term);
-    if (l != nullptr && unseen_still_leads(k, l->leader, l->term) && unseen_has_view(k, l->leader) &&
+    if (l != nullptr && unseen_still_leads(k, l->leader, l->term) &&
+        unseen_has_view(k, l->leader) &&
         chain_record_in(&k->chain, &k->nodes[l->leader].memory, index) != record) {
         commit_report_ahead(k, o);
     } else if (inferred_commit_is_protected(k, (struct inferred_commit){o->node, index, 0},

@@ -77,7 +77,7 @@ void failure_report_named_leaders(struct checks *k, const struct observation *o,
 
 /* A store that has stalled may run out of some resource, which is then only a symptom. Returns 0 for a short outage. */
 static uint64_t count_outage_timeouts(const struct cluster *c) {
-    enum { TIMEOUTS_MIN = 20 };
+    constexpr int TIMEOUTS_MIN = 20;
     const uint64_t count = (c->clock_us - c->kv->failing_since_us) / c->config.election_us_min;
     return c->kv->failing_since_us != 0 && count >= TIMEOUTS_MIN ? count : 0;
 }

@@ -16,7 +16,7 @@
 
 /* Packets that were lost before the liveness phase may fill the leader's window, and it may take
  * this many heartbeats to send them again. */
-enum { LATE_HEARTBEATS_MAX = 3 };
+constexpr int LATE_HEARTBEATS_MAX = 3;
 
 /* A node that starts has lost what was sent to it. */
 void check_catch_up_start(struct checks *k, const struct observation *o) {
@@ -53,7 +53,7 @@ static bool lacks_entry(const struct checks *k, node_id leader, node_id peer, ui
 /* Only a reply to an append obliges the leader. Packets are opaque, so until the follower's log changes,
  * it may only be answering pings, while a lost append waits for its timeout. */
 static bool may_await_resend(const struct checks *k, const struct catch_up *u, node_id peer) {
-    enum { RESEND_ELECTIONS = 2 };
+    constexpr int RESEND_ELECTIONS = 2;
     const struct cluster *c = k->cluster;
     const struct node_view *v = cluster_view(c, peer);
     const struct first_reply *first = &u->first[peer];

@@ -8,7 +8,7 @@
  * to a majority of its cluster" (D 6.2). Any packet from a voter counts as contact, so the check needs no
  * packet contents. Libraries count the replies once per election timeout, which takes up to two timeouts
  * to notice a loss. The check allows three of the longest. */
-enum { TIMEOUTS_MAX = 3 };
+constexpr int TIMEOUTS_MAX = 3;
 
 static uint64_t limit_us(const struct cluster_config *config) {
     uint32_t longest_us = config->election_us_max > config->heartbeat_us ? config->election_us_max

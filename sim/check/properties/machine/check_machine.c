@@ -46,7 +46,7 @@ static void append_entries(struct checks *k, const struct observation *o) {
 static void apply_entry(struct checks *k, const struct observation *o) {
     const struct node_entry *entry = &o->fact->u.applied.entry;
     if (entry->type != NODE_COMMAND || o->fact->u.applied.verdict == NODE_EXPIRED) return;
-    enum { SERIALS = 1 << 20 }; /* More than a session has. */
+    constexpr int SERIALS = 1 << 20; /* More than a session has. */
     uint32_t client = entry->session == 0 ? 0 : client_of(entry->command) % MACHINE_CLIENTS_MAX;
     replicas_apply(k->replicas, o->node,
                    &(struct replica_entry){

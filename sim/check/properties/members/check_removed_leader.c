@@ -39,7 +39,7 @@ static bool is_hindered(struct checks *k, const struct observation *o) {
 /* Only node.h requires the step-down in the committing step. Another leader may first bring a voter up to date,
  * and then transfer leadership to it, which takes at most an election timeout (D 3.10). */
 void check_removed_leader_deadline(struct checks *k, const struct observation *o) {
-    enum { TRANSFER_TIMEOUTS_MAX = 2 };
+    constexpr int TRANSFER_TIMEOUTS_MAX = 2;
     struct handover *h = &k->nodes[o->node].handover;
     if (o->after->role != NODE_LEADER || o->after->term != h->term ||
         node_set_has(members_voting(shadow_acting(k, o->node)), o->node)) {

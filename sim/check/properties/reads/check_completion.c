@@ -8,7 +8,7 @@
  * leader has as long for the read that it gets as it takes office, and so has a leader for a read during
  * a removal. */
 
-enum { ELECTIONS_MAX = 4 }; /* This is half of the stage in which the leader stays (goal.c). */
+constexpr int ELECTIONS_MAX = 4; /* This is half of the stage in which the leader stays (goal.c). */
 
 void check_completion_begin(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;

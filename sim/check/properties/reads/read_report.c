@@ -17,7 +17,7 @@ static void cite_read(struct checks *k, const struct observation *o,
 /* The peers whose replies are cited. The leader may have counted those of learners too. Of a large
  * cluster only the first ones fit, beside the read itself and the configuration. */
 static node_set peers_of(const struct checks *k, node_id leader) {
-    enum { PEERS_MAX = EVIDENCE_OF_RULE_MAX - 4 };
+    constexpr int PEERS_MAX = EVIDENCE_OF_RULE_MAX - 4;
     node_set peers = 0;
     FOR_EACH_NODE (id, node_members_all(shadow_acting(k, leader)) & ~node_bit(leader))
         if (node_set_count(peers) < PEERS_MAX) peers |= node_bit(id);

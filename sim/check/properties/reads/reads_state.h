@@ -38,6 +38,6 @@ struct read_record {
     node_id leader; /* The asked node, if it was a leader then; else 0. */
 };
 /* A read is not checked once its client is this far ahead. That outlasts a few elections. */
-enum { CHECK_READS_MAX = 256 };
+constexpr int CHECK_READS_MAX = 256;
 
 #endif

@@ -106,7 +106,7 @@ enum variant_id history_revote_variant(const struct checks *k, node_id voter, ui
     const struct history_event *vote = history_vote(k, voter, term, candidate);
     if (vote == nullptr) vote = history_term(k, voter, term);
     return history_crash_after(k, voter, vote) != nullptr ? VARIANT_REVOTE_RESTART
-                                                       : VARIANT_REVOTE_OTHER;
+                                                          : VARIANT_REVOTE_OTHER;
 }
 
 const struct history_event *history_last_crash(const struct checks *k, node_id id) {
@@ -201,7 +201,7 @@ void history_cite(struct checks *k, node_id id, const struct history_event *e) {
 }
 
 void history_cite_from(struct checks *k, node_id id, const struct history_event *event) {
-    enum { KEPT_AT_EACH_END = 4 };
+    constexpr int KEPT_AT_EACH_END = 4;
     if (event == nullptr) return;
     uint64_t from = number_in_run(k, id, event);
     for (uint64_t i = from; i < end(k, id); i++)
@@ -241,7 +241,8 @@ void history_cite_victory(struct checks *k, node_id leader, uint64_t term) {
 }
 
 bool history_cite_reelection(struct checks *k, node_id leader, uint64_t term) {
-    if (k->found.latest == nullptr || !k->has_history || !leaders_has(k, term, leader)) return false;
+    if (k->found.latest == nullptr || !k->has_history || !leaders_has(k, term, leader))
+        return false;
     for (uint64_t age = 1; age < term && age < CHECK_TERMS_MAX; age++) {
         if (!leaders_has(k, term - age, leader)) continue;
         if (history_crash_since(k, leader, leader_of(k, term - age)->step) != nullptr) return false;

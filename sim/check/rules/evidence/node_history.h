@@ -46,7 +46,8 @@ struct history_prevote {
 };
 
 /* An election takes a few events of each node, and the evidence rarely spans more than two. */
-enum { HISTORY_EVENTS_MAX = 32, HISTORY_WAITS_MAX = 32 };
+constexpr int HISTORY_EVENTS_MAX = 32;
+constexpr int HISTORY_WAITS_MAX = 32;
 
 struct node_history {
     uint64_t event_count; /* Of the run. The last ones are in `events`, as a ring. */

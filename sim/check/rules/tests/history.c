@@ -19,7 +19,8 @@
 #include "node/host/host_flags.h"
 #include "puppet.h"
 
-enum { STATEMENT_SIZE = 500, VERDICT_SIZE = 4000 };
+constexpr int STATEMENT_SIZE = 500;
+constexpr int VERDICT_SIZE = 4000;
 
 static struct checks *checks, *plain_checks;
 static struct cluster *cluster;
@@ -273,10 +274,10 @@ static void elect(struct words *w) {
 }
 
 static bool ask_store(struct words *w) {
-    static const char *const verbs[] = {
-        [KV_PUT] = "put",       [KV_GET] = "get",         [KV_DELETE] = "delete",
-        [KV_CAS] = "cas",       [KV_LOCAL_GET] = "local", [KV_WATCH] = "watch",
-        [KV_CANCEL] = "cancel", [KV_CALL] = KV_CHECKSUM};
+    static const char *const verbs[] = {[KV_PUT] = "put",         [KV_GET] = "get",
+                                        [KV_DELETE] = "delete",   [KV_CAS] = "cas",
+                                        [KV_LOCAL_GET] = "local", [KV_WATCH] = "watch",
+                                        [KV_CANCEL] = "cancel",   [KV_CALL] = KV_CHECKSUM};
     struct kv_request r = {.key = 1};
     while (!words_take(w, verbs[r.type]))
         if (++r.type > KV_CALL) return false;
@@ -399,7 +400,7 @@ static void read_finally(struct words *w) {
 
 /* NOLINTNEXTLINE(misc-no-recursion) */
 static void repeat(struct words *w, uint64_t count) {
-    enum { FIRST_NUMBER = 100 };
+    constexpr int FIRST_NUMBER = 100;
     for (uint64_t round = 0; round < count && !is_over(); round++)
         for (const char *at = w->at; *at != 0; at += *at == '&') {
             char statement[STATEMENT_SIZE];

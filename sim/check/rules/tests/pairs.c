@@ -8,7 +8,8 @@
 #include "base/common/text.h"
 #include "history.h"
 
-enum { HISTORY_SIZE = 2000, VERDICT_SIZE = 200 };
+constexpr int HISTORY_SIZE = 2000;
+constexpr int VERDICT_SIZE = 200;
 
 struct variation {
     char history[HISTORY_SIZE], verdict[VERDICT_SIZE];
@@ -47,8 +48,10 @@ static bool is_expected(const char *found, const char *expected) {
     const char *wanted = strstr(expected, " + "), *unwanted = strstr(expected, " - ");
     const char *detail = wanted != nullptr ? wanted : unwanted;
     const size_t size = detail != nullptr ? (size_t)(detail - expected) : strlen(expected);
-    if (strncmp(found, expected, size) != 0 || strchr("/@:, ", found[size]) == nullptr) return false;
-    return detail == nullptr || (strstr(found, detail + strlen(" + ")) != nullptr) == (wanted != nullptr);
+    if (strncmp(found, expected, size) != 0 || strchr("/@:, ", found[size]) == nullptr)
+        return false;
+    return detail == nullptr ||
+           (strstr(found, detail + strlen(" + ")) != nullptr) == (wanted != nullptr);
 }
 
 void pairs_check(const struct pairs *rows, size_t count) {

@@ -8,7 +8,10 @@
 #include "cluster/world/command.h"
 #include "node/host/payload.h"
 
-enum { ENTRIES_MAX = 2 * NODE_LOG_MAX, COMMANDS_MAX = 400, COMMAND_SIZE = 64, IMAGE_SIZE = 1000 };
+constexpr int ENTRIES_MAX = 2 * NODE_LOG_MAX;
+constexpr int COMMANDS_MAX = 400;
+constexpr int COMMAND_SIZE = 64;
+constexpr int IMAGE_SIZE = 1000;
 
 /* The file holds this struct, up to the last entry. */
 struct memory {

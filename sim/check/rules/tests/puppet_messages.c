@@ -4,7 +4,7 @@
 
 #include "puppet.h"
 
-enum { ENTRIES_MAX = 8 };
+constexpr int ENTRIES_MAX = 8;
 
 struct packet_bytes {
     struct wire_message message;

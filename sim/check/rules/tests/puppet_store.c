@@ -6,7 +6,10 @@
 
 #include "puppet.h"
 
-enum { REQUESTS_MAX = 1000, VALUES_MAX = 1000, VALUE_SIZE = 65, KEY_SIZE = 16 };
+constexpr int REQUESTS_MAX = 1000;
+constexpr int VALUES_MAX = 1000;
+constexpr int VALUE_SIZE = 65;
+constexpr int KEY_SIZE = 16;
 
 static struct {
     uint64_t count, requests[REQUESTS_MAX + 1];
@@ -24,8 +27,8 @@ void puppet_note_request(const struct host_kv_request *request) {
     cr_assert_lt(store.count, REQUESTS_MAX);
     store.requests[++store.count] = request->id;
     if (request->value[0] == 'v')
-        snprintf(store.values[strtoul(request->value + 1, nullptr, 10) % VALUES_MAX], VALUE_SIZE, "%s",
-                 request->value);
+        snprintf(store.values[strtoul(request->value + 1, nullptr, 10) % VALUES_MAX], VALUE_SIZE,
+                 "%s", request->value);
 }
 
 bool puppet_answer(struct host *host, struct words *w) {

@@ -6,7 +6,8 @@
 #include "node/host/payload.h"
 #include "scripted_raft.h"
 
-enum { MS = 1000, LEASE_US = 100 * MS };
+constexpr int MS = 1000;
+constexpr int LEASE_US = 100 * MS;
 
 /* n1 leads term 1, and all nodes are in that term. */
 static void begin_with(uint32_t capabilities) {

@@ -5,7 +5,7 @@
 
 #include "scripted_raft.h"
 
-enum { DEFERS = HOST_TASKS | HOST_DEFERRED_STATUS };
+constexpr int DEFERS = HOST_TASKS | HOST_DEFERRED_STATUS;
 
 static void begin_with(uint32_t variations) {
     declare(2)->variations = variations;

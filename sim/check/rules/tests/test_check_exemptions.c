@@ -4,7 +4,9 @@
 #include "node/host/payload.h"
 #include "scripted_raft.h"
 
-enum { MS = 1000, LEASE_US = 100 * MS, DEFERS = HOST_TASKS | HOST_DEFERRED_STATUS };
+constexpr int MS = 1000;
+constexpr int LEASE_US = 100 * MS;
+constexpr int DEFERS = HOST_TASKS | HOST_DEFERRED_STATUS;
 
 static uint64_t uses(enum exemption_id exemption) {
     return exemption_uses(&checks_cases(scripted_checks())->exemptions, exemption);

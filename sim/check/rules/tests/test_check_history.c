@@ -3,7 +3,8 @@
 #include "cluster/world/command.h"
 #include "scripted_raft.h"
 
-enum { MS = 1000, HEARTBEAT_US = 50 * MS };
+constexpr int MS = 1000;
+constexpr int HEARTBEAT_US = 50 * MS;
 
 static void follow(node_id id, uint64_t index) {
     node(id)->status.commit = index;
@@ -274,7 +275,7 @@ Test(restart, a_node_keeps_the_term_of_a_durable_vote) {
 
 Test(step_down, a_leader_that_hears_no_quorum_steps_down) {
     enum { ALONE, HEARS, STEPS_DOWN, OPTION_OFF, UNDECLARED, LATE_TIMERS, DISK_HANGS, VARIANTS };
-    enum { TICKS = 3 * 300 * MS / HEARTBEAT_US }; /* Three of the longest election timeouts. */
+    constexpr int TICKS = 3 * 300 * MS / HEARTBEAT_US; /* Three of the longest election timeouts. */
     for (int variant = ALONE; variant < VARIANTS; variant++) {
         declare(1)->capabilities |= variant == UNDECLARED ? 0 : HOST_CHECK_QUORUM;
         begin(3);

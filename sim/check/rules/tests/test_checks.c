@@ -247,7 +247,7 @@ static void fill_log(struct world *w, node_id id, uint64_t commands) {
  * filled. */
 Test(undecided, full_log) {
     enum { FULL_OF_NOOPS, OUTSIDE_LIVE_QUORUM, FULL_OF_COMMANDS };
-    enum { CLIENTS_MAX = NODE_LOG_MAX - NODE_LOG_MAX / 4 };
+    constexpr int CLIENTS_MAX = NODE_LOG_MAX - NODE_LOG_MAX / 4;
     for (uint32_t variant = FULL_OF_NOOPS; variant <= FULL_OF_COMMANDS; variant++) {
         world_reset(&world, 3, CHECK_ALL);
         fill_log(&world, variant == OUTSIDE_LIVE_QUORUM ? 3 : 1,

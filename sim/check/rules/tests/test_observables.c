@@ -12,11 +12,9 @@
 #include "puppet.h"
 #include "scripted.h"
 
-enum {
-    RULE_CAPABILITIES = HOST_CHECK_QUORUM | HOST_PROMPT_REPLICATION | HOST_NEXT_INDEXES |
-                        HOST_TIMER_RESETS | HOST_READ_INDEXES | HOST_ENDS_COMMANDS |
-                        HOST_ENDS_READS | HOST_ENDS_TRANSFERS | HOST_ENDS_CHANGES
-};
+constexpr int RULE_CAPABILITIES = HOST_CHECK_QUORUM | HOST_PROMPT_REPLICATION | HOST_NEXT_INDEXES |
+                                  HOST_TIMER_RESETS | HOST_READ_INDEXES | HOST_ENDS_COMMANDS |
+                                  HOST_ENDS_READS | HOST_ENDS_TRANSFERS | HOST_ENDS_CHANGES;
 
 static struct rules_off off_for(enum level level, uint32_t capabilities, uint32_t variations) {
     struct host_impl *host = declare(LEVEL_REPLICATION);

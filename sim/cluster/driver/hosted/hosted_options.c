@@ -12,7 +12,7 @@
 /* A correct leader may read a chunk and a window of entries for every node in one event. If that took
  * time, some values of the other settings would keep it from ever making progress. */
 static uint64_t read_allowance(const struct instance *in) {
-    enum { ENTRY_OVERHEAD = 64 }; /* Bytes, for the term, the index and the framing. */
+    constexpr int ENTRY_OVERHEAD = 64; /* Bytes, for the term, the index and the framing. */
     const struct host_config *config = &in->config;
     const struct payload_sizes *sizes = &in->calls.sizes;
     uint64_t entries = config->window > config->batch_max ? config->window : config->batch_max;

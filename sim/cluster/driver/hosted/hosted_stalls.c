@@ -10,7 +10,7 @@
 
 /* Returns how often all nodes have reported the place, including this time. */
 static uint32_t count_visit(struct hosted *h, uint32_t place) {
-    enum { PROBES_MAX = 64 };
+    constexpr int PROBES_MAX = 64;
     for (uint32_t i = 0; i < PROBES_MAX; i++) {
         struct place_count *entry = &h->places[(place + i) % HOSTED_PLACES_MAX];
         if (entry->place == 0) entry->place = place;
@@ -32,7 +32,8 @@ static bool is_candidate(const struct cluster *c, uint32_t place, uint64_t visit
 
 /* Crash during or just after the stall, while the disk holds a partial update. */
 static void aim_crash(struct cluster *c, node_id id, uint64_t stall_us) {
-    enum { PARTS = 8, PARTS_AFTER = 4 };
+    constexpr int PARTS = 8;
+    constexpr int PARTS_AFTER = 4;
     const uint32_t parts = choice_take(c->choices, CHOICE_STALL_CRASH, id, 1 + PARTS + PARTS_AFTER);
     if (parts != 0) c->processes[id].crash_at_us = c->clock_us + stall_us * parts / PARTS;
     const uint64_t end_us = c->clock_us + stall_us * (PARTS + PARTS_AFTER) / PARTS;
@@ -40,7 +41,8 @@ static void aim_crash(struct cluster *c, node_id id, uint64_t stall_us) {
 }
 
 static uint64_t reach_place(struct host *host, const char *text) {
-    enum { LENGTHS = 6, SHORTEST_PER_ELECTION = 8 };
+    constexpr int LENGTHS = 6;
+    constexpr int SHORTEST_PER_ELECTION = 8;
     struct instance *in = (struct instance *)host;
     struct cluster *c = in->owner;
     struct hosted *h = hosted_state(c);

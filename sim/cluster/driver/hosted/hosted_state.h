@@ -31,13 +31,13 @@ struct request_record {
     uint64_t operation;
     node_set nodes;
 };
-enum { HOSTED_REQUESTS_MAX = 1024 };
+constexpr int HOSTED_REQUESTS_MAX = 1024;
 
 /* An entry of a hash table. A whole server reaches a few thousand places. */
 struct place_count {
     uint32_t place, visits;
 };
-enum { HOSTED_PLACES_MAX = 16384 };
+constexpr int HOSTED_PLACES_MAX = 16384;
 
 struct hosted {
     struct hosted_node nodes[NODE_MAX + 1];

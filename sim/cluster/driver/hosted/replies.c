@@ -81,7 +81,7 @@ static void close_request(struct cluster *c, node_id id, uint64_t request) {
 
 /* A later request may take the slot of an earlier one, whose replies then count. */
 static struct request_record *slot_of(struct cluster *c, uint64_t operation) {
-    enum { CLIENT_STRIDE = HOSTED_REQUESTS_MAX / (CONFIG_CLIENTS_MAX + 2) };
+    constexpr int CLIENT_STRIDE = HOSTED_REQUESTS_MAX / (CONFIG_CLIENTS_MAX + 2);
     uint64_t position = number_of(operation) + (uint64_t)client_of(operation) * CLIENT_STRIDE;
     return &hosted_state(c)->requests[position % HOSTED_REQUESTS_MAX];
 }

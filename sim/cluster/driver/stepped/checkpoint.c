@@ -182,7 +182,7 @@ static void save_process(const struct cluster *c, node_id id, enum checkpoint_de
 static void load_process(struct cluster *c, node_id id, enum checkpoint_detail detail,
                          struct bytes_reader *r) {
     struct process *p = &c->processes[id];
-    enum { SLOWNESS_MAX = INT32_MAX / 2 };
+    constexpr int SLOWNESS_MAX = INT32_MAX / 2;
     uint64_t flags = bytes_get(r, (1 << (OPTION_COUNT + 2)) - 1);
     p->is_alive = flags & 1;
     p->has_memory = flags & 2;
@@ -240,8 +240,8 @@ static void save_request(const struct cluster *c, struct bytes_writer *w) {
 }
 
 static void load_request(struct cluster *c, struct bytes_reader *r) {
-    c->operator.request =(struct action){.type = ACTION_RECONFIGURE};
-    c->operator.tries =(uint32_t) bytes_get(r, UINT32_MAX);
+    c->operator.request = (struct action){.type = ACTION_RECONFIGURE};
+    c->operator.tries = (uint32_t)bytes_get(r, UINT32_MAX);
     if (c->operator.tries == 0) return;
     c->operator.request.u.wanted.voters = bytes_get(r, UINT64_MAX);
     c->operator.request.u.wanted.learners = bytes_get(r, UINT64_MAX);

@@ -103,7 +103,8 @@ static enum action_status perform_interrupt(struct cluster *c, const struct acti
  * raft/storage.h promises to survive garbage in a torn sector. A write that is cut short keeps at
  * least its first sector. */
 static void plan_tear(struct cluster *c, node_id id) {
-    enum { UNSYNCED_MAX = 3, SECTORS_MAX = 3 };
+    constexpr int UNSYNCED_MAX = 3;
+    constexpr int SECTORS_MAX = 3;
     struct files_tear tear = {0};
     tear.nth = 1 + choice_take(c->choices, CHOICE_TEAR_WRITE, id, UNSYNCED_MAX);
     tear.sector = choice_take(c->choices, CHOICE_TEAR_SECTOR, id, 1 + SECTORS_MAX);
@@ -117,7 +118,7 @@ static void plan_tear(struct cluster *c, node_id id) {
 /* Stops the storage code after one of its first writes. False: no fault was chosen. */
 static bool interrupt(struct cluster *c, node_id id, enum choice_label label, uint32_t writes) {
     enum { KILL, POWER_LOSS, TEARS, CAUSE_COUNT };
-    enum { TEARS_MAX = 4 };
+    constexpr int TEARS_MAX = 4;
     struct action action = {.type = ACTION_INTERRUPT, .node = id};
     action.nth = choice_take(c->choices, label, id, 1 + writes);
     if (action.nth == 0) return false;
@@ -138,7 +139,7 @@ static void plan_format_tears(struct cluster *c, node_id id) {
 /* A node that is down tries to start a few times. So does the first node of the
  * reserve until it has created its files, because the other first starts come before any fault. */
 static void interrupt_format_starts(struct cluster *c) {
-    enum { ATTEMPTS_MAX = 3 };
+    constexpr int ATTEMPTS_MAX = 3;
     for (node_id id = 1; id <= cluster_count(c); id++) {
         bool is_new = id == cluster_count(c) + 1 - c->config.reserve &&
                       !stepped_file_disk(c, id)->has_started;

@@ -50,7 +50,7 @@ bool record_disk_is_synced(const struct cluster *c, node_id id, uint64_t index) 
 /* ---- crashes ---- */
 
 enum action_status record_disk_tear(struct cluster *c, const struct action *a) {
-    enum { TORN_MAX = 32 };
+    constexpr int TORN_MAX = 32;
     if (!node_has(c->impl, HAS_TORN_WRITES)) return ACTION_UNSUPPORTED;
     if (a->nth < 1 || a->nth > TORN_MAX) return ACTION_WRITE_RANGE;
     c->processes[a->node].torn |= 1u << (a->nth - 1);
@@ -59,7 +59,7 @@ enum action_status record_disk_tear(struct cluster *c, const struct action *a) {
 
 /* The crash loses some of the writes that are pending now, although later ones survive. */
 static void plan_tears(struct cluster *c, node_id id) {
-    enum { TORN_MAX = 3 }; /* More are seldom pending. */
+    constexpr int TORN_MAX = 3; /* More are seldom pending. */
     uint32_t pending = c->disks[id].pending;
     if (pending == 0 || !node_has(c->impl, HAS_TORN_WRITES)) return;
     uint32_t count = pending - 1 < TORN_MAX ? pending - 1 : TORN_MAX;
@@ -113,7 +113,8 @@ static bool choose_corruption(struct cluster *c, struct action *corruption, bool
     const node_id id = corruption->node;
     enum choice_label label;
     if (!record_disk_may_corrupt(c, id, is_restart, &label)) return false;
-    enum { VOTE = 1, ENTRIES_MAX = 8 };
+    constexpr int VOTE = 1;
+    constexpr int ENTRIES_MAX = 8;
     const struct disk *disk = &c->disks[id];
     uint32_t chosen = choice_take(c->choices, label, id, VOTE + ENTRIES_MAX + 1);
     if (chosen <= VOTE || !node_has(c->impl, HOST_RECOVERY)) return chosen > 0;

@@ -42,7 +42,9 @@ Test(cluster, needs_are_settings) {
 
 /* ---- the operator ---- */
 
-enum { VOTER = 1, REMOVE = 3, TICK_US = 1000 };
+constexpr int VOTER = 1;
+constexpr int REMOVE = 3;
+constexpr int TICK_US = 1000;
 
 /* n2 leads the voters n1 and n2. Returns the events that it gets when the operator chooses that kind
  * of change for n3, a spare node; `used` holds ids that earlier configurations have named. */

@@ -8,7 +8,7 @@
 
 /* ---- the nodes ---- */
 
-enum { HEARD_MAX = 8192 };
+constexpr int HEARD_MAX = 8192;
 
 struct cluster *world;
 struct heard heard[HEARD_MAX];
@@ -277,11 +277,11 @@ const char *facts(const struct step_record *record) {
 }
 
 const char *heard_by(node_id id) {
-    static const char *const names[] = {
-        [NODE_RECEIVE] = "receive", [NODE_TIMEOUT] = "timeout", [NODE_PROPOSE] = "propose",
-        [NODE_READ] = "read",       [NODE_CHANGE] = "change",   [NODE_TRANSFER] = "transfer",
-        [NODE_SAVED] = "saved",     [NODE_COMPACT] = "compact", [NODE_CONTINUE] = "continue",
-        [NODE_FAILED] = "failed"};
+    static const char *const names[] = {[NODE_RECEIVE] = "receive",   [NODE_TIMEOUT] = "timeout",
+                                        [NODE_PROPOSE] = "propose",   [NODE_READ] = "read",
+                                        [NODE_CHANGE] = "change",     [NODE_TRANSFER] = "transfer",
+                                        [NODE_SAVED] = "saved",       [NODE_COMPACT] = "compact",
+                                        [NODE_CONTINUE] = "continue", [NODE_FAILED] = "failed"};
     static struct words t;
     t = (struct words){0};
     for (uint32_t i = 0; i < heard_count; i++)

@@ -42,14 +42,12 @@ extern node_set outside;
 /* ---- The run. ---- */
 
 /* For ten seconds nothing happens but what the test causes. */
-enum {
-    QUIET_US = 10 * 1000 * 1000,
-    LATENCY_US = 1000,
-    SYNC_US = 100,
-    HEARTBEAT_US = 500,
-    DOWN_US = 1000,
-    RETRY_US = 20000
-};
+constexpr int QUIET_US = 10 * 1000 * 1000;
+constexpr int LATENCY_US = 1000;
+constexpr int SYNC_US = 100;
+constexpr int HEARTBEAT_US = 500;
+constexpr int DOWN_US = 1000;
+constexpr int RETRY_US = 20000;
 /* A configuration with these times. */
 struct cluster_config quiet(uint32_t nodes);
 

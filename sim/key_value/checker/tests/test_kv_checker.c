@@ -103,7 +103,7 @@ Test(kv_checker, a_write_cannot_be_refused_after_it_was_seen) {
 }
 
 Test(kv_checker, many_concurrent_puts_are_decided) {
-    enum { COUNT = 100 };
+    constexpr int COUNT = 100;
     for (uint32_t value = 1; value <= COUNT; value++) begin(KV_PUT, value);
     for (kv_id id = 1; id <= COUNT; id++) cr_assert(end(id, KV_OK, 0, 0) == LEGAL);
     cr_assert(get(1) == LEGAL);

@@ -24,7 +24,7 @@ static enum register_verdict check_writes(uint32_t count, uint32_t read_value) {
 }
 
 Test(register, gives_up_only_after_its_limit_of_states) {
-    enum { UNWRITTEN = 99 };
+    constexpr int UNWRITTEN = 99;
     cr_assert_eq(check_writes(8, UNWRITTEN), REGISTER_NO_ORDER);
     cr_assert_eq(check_writes(20, UNWRITTEN), REGISTER_TOO_HARD);
 }

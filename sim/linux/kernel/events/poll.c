@@ -66,7 +66,7 @@ REPLACES_UNDECLARED(int, __ppoll_chk,
 
 /* ---- select() ---- */
 
-enum { SETS = 3 };
+constexpr int SETS = 3;
 
 struct select_request {
     int count;
@@ -109,7 +109,7 @@ REPLACES int pselect(int count, fd_set *reads, fd_set *writes, fd_set *errors,
 /* As on Linux, the timeout becomes the time that is left. */
 REPLACES int select(int count, fd_set *reads, fd_set *writes, fd_set *errors,
                     struct timeval *timeout) {
-    enum { MILLION = 1000 * 1000 };
+    constexpr int MILLION = 1000 * 1000;
     if (timeout == nullptr) return pselect(count, reads, writes, errors, nullptr, nullptr);
     const struct timespec duration = {timeout->tv_sec + timeout->tv_usec / MILLION,
                                       timeout->tv_usec % MILLION * 1000};

@@ -11,7 +11,8 @@
 #include <poll.h>
 #include <sys/types.h>
 
-enum { READY_IN = POLLIN | POLLRDNORM, READY_OUT = POLLOUT | POLLWRNORM };
+constexpr int READY_IN = POLLIN | POLLRDNORM;
+constexpr int READY_OUT = POLLOUT | POLLWRNORM;
 
 /* The operations of one type. The caller of `read` and `write`, which may block, holds the
  * description. If they are nullptr, the calls fail with EINVAL. */
@@ -20,7 +21,7 @@ struct waitable {
     long (*read)(struct description *, void *bytes, size_t size);
     long (*write)(struct description *, const void *bytes, size_t size);
     uint32_t (*events)(const struct description *); /* As poll() reports them now. */
-    void (*close)(const struct description *);      /* May be nullptr. The caller frees the state. */
+    void (*close)(const struct description *); /* May be nullptr. The caller frees the state. */
     size_t (*count_readable)(const struct description *); /* For FIONREAD; may be nullptr. */
 };
 

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <sys/timerfd.h>
 
-enum { MILLION = 1000 * 1000 };
+constexpr int MILLION = 1000 * 1000;
 
 struct timer {
     const struct description *description;

@@ -9,7 +9,7 @@
 #include <unistd.h>
 #include <utime.h>
 
-enum { BILLION = 1000 * 1000 * 1000 };
+constexpr int BILLION = 1000 * 1000 * 1000;
 
 static mode_t creation_mask = 022;
 
@@ -96,7 +96,7 @@ static struct file_attributes at_time(const struct timespec *time) {
 
 static struct file_attributes at_rough_time(const struct timeval times[2]) {
     return at_time(times != nullptr ? &(struct timespec){times[1].tv_sec, times[1].tv_usec * 1000}
-                                 : nullptr);
+                                    : nullptr);
 }
 
 REPLACES int utimensat(int directory, const char *name, const struct timespec times[2], int flags) {
@@ -106,7 +106,8 @@ REPLACES int utimensat(int directory, const char *name, const struct timespec ti
 
 REPLACES int futimens(int descriptor, const struct timespec times[2]) {
     if (descriptor < 0) return int_result(-EBADF);
-    return change_at(descriptor, "", AT_EMPTY_PATH, at_time(times != nullptr ? &times[1] : nullptr));
+    return change_at(descriptor, "", AT_EMPTY_PATH,
+                     at_time(times != nullptr ? &times[1] : nullptr));
 }
 
 REPLACES int utimes(const char *name, const struct timeval times[2]) {

@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 /* Instead of an offset: that of the description, which then advances. */
-enum { AT_OWN_OFFSET = -1 };
+constexpr int AT_OWN_OFFSET = -1;
 
 /* ---- reads ---- */
 
@@ -185,7 +185,7 @@ REPLACES_ALSO(lseek, lseek64);
 
 static long copy(int source, off64_t *source_offset, int target, off64_t *target_offset,
                  size_t size) {
-    enum { COPY_MAX = 1 << 20 }; /* Callers must expect a short count. */
+    constexpr int COPY_MAX = 1 << 20; /* Callers must expect a short count. */
     const off_t start = source_offset != nullptr ? *source_offset : lseek(source, 0, SEEK_CUR);
     if (start < 0 || (target_offset != nullptr && *target_offset < 0)) return -EINVAL;
     if (size > COPY_MAX) size = COPY_MAX;
@@ -230,7 +230,8 @@ REPLACES ssize_t copy_file_range(int source, off64_t *source_offset, int target,
 REPLACES ssize_t sendfile(int target, int source, off_t *offset, size_t size) {
     const struct description *to = description_of(target);
     if (to == nullptr || description_of(source) == nullptr) return long_result(-EBADF);
-    return long_result(to->flags & O_APPEND ? -EINVAL : copy(source, offset, target, nullptr, size));
+    return long_result(to->flags & O_APPEND ? -EINVAL
+                                            : copy(source, offset, target, nullptr, size));
 }
 REPLACES_ALSO(sendfile, sendfile64);
 

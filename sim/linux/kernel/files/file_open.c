@@ -95,7 +95,7 @@ REPLACES_ALSO(creat, creat64);
 
 /* ---- temporary names ---- */
 
-enum { RANDOM_LETTERS = 6 };
+constexpr int RANDOM_LETTERS = 6;
 
 /* Returns the placeholders in a name such as "logXXXXXX.tmp", or nullptr. */
 static char *find_placeholders(char *name, int suffix_length) {

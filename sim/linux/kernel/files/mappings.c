@@ -10,7 +10,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-enum { ACCESS = PROT_READ | PROT_WRITE };
+constexpr int ACCESS = PROT_READ | PROT_WRITE;
 
 struct mapping {
     uint64_t block; /* Numbers the calls of mmap(). If a mapping is split, its parts share this. */
@@ -291,7 +291,7 @@ static int protect(struct mapping *m, int protection) {
 }
 
 REPLACES int mprotect(void *start, size_t size, int protection) {
-    enum { PROCESSOR_BITS = 0x38 }; /* PROT_SEM, and PROT_BTI and PROT_MTE of AArch64. */
+    constexpr int PROCESSOR_BITS = 0x38; /* PROT_SEM, and PROT_BTI and PROT_MTE of AArch64. */
     if (protection & PROT_EXEC) kernel_unsupported("mprotect", "memory cannot be executable");
     if (protection & ~(ACCESS | PROT_GROWSDOWN | PROCESSOR_BITS)) return int_result(-EINVAL);
     struct range range = {0};
@@ -340,7 +340,7 @@ REPLACES int msync(void *start, size_t size, int flags) {
 
 /* Only one advice changes what a program sees: MADV_DONTNEED discards the stores to private memory. */
 REPLACES int madvise(void *start, size_t size, int advice) {
-    enum { ADVICE_MAX = 25 }; /* MADV_COLLAPSE of Linux 6.1, which uname() reports. */
+    constexpr int ADVICE_MAX = 25; /* MADV_COLLAPSE of Linux 6.1, which uname() reports. */
     if (!is_aligned((uintptr_t)start) || advice < 0 || advice > ADVICE_MAX ||
         (advice > MADV_DONTNEED && advice < MADV_FREE))
         return int_result(-EINVAL);

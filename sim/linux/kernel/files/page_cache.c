@@ -10,7 +10,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-enum { PAGE = 4096 };
+constexpr int PAGE = 4096;
 
 /* It lies outside the heap, which a process that has crashed may have damaged. nullptr: the process
  * has never mapped a file. */
@@ -262,7 +262,7 @@ static size_t skip_hole(const struct cached_file *f, size_t offset) {
 
 /* Parts that hold only zeros stay holes. */
 static int load(struct cached_file *f) {
-    enum { PART = 16 * PAGE };
+    constexpr int PART = 16 * PAGE;
     char *part = malloc(PART);
     long size = part != nullptr ? 0 : -ENOMEM;
     for (size_t at = skip_hole(f, 0); at < f->size && size >= 0; at = skip_hole(f, at + PART)) {

@@ -14,7 +14,9 @@
 #include "linux/kernel/random_bytes.h"
 
 /* Process 0 has the ephemeral ports of Linux, and process 1 those above them. */
-enum { FIRST_PORTS = 32768, SECOND_PORTS = 61000, PORTS_END = 65536 };
+constexpr int FIRST_PORTS = 32768;
+constexpr int SECOND_PORTS = 61000;
+constexpr int PORTS_END = 65536;
 
 static bool is_loopback(uint32_t address) { return address >> 24 == IN_LOOPBACKNET; }
 
@@ -83,7 +85,7 @@ static int create_file(const struct path *path) {
 
 /* ---- TIME_WAIT; it outlives the process, so a directory that no listing shows stands for it ---- */
 
-enum { TIME_WAIT_S = 60 };
+constexpr int TIME_WAIT_S = 60;
 
 static const char *mark_of(uint32_t port) {
     static char name[40];
@@ -129,7 +131,8 @@ int address_bind(struct socket *s, const struct sockaddr *given, socklen_t size)
 
 /* Connections from other processes go to process 0 first. */
 static uint32_t process_of(int type, struct endpoint target) {
-    if (address_node(target.address) == network_place.node && socket_bound_to(type, target) != nullptr)
+    if (address_node(target.address) == network_place.node &&
+        socket_bound_to(type, target) != nullptr)
         return network_place.process;
     return network_place.process_count > 1 && type == SOCK_DGRAM && target.port >= SECOND_PORTS &&
            target.port < PORTS_END;

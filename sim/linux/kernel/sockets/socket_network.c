@@ -14,11 +14,11 @@ static const char mark[sizeof(struct segment){0}.mark] = {'\xf5', 's', '\x9c', '
 /* The segments for this process. Each follows its size. */
 static struct byte_queue loopback;
 
-enum { TEXT_SHOWN_MAX = 80 };
+constexpr int TEXT_SHOWN_MAX = 80;
 
 /* Returns the length of the first line, as far as it is shown; 0: the bytes are no text. */
 static int text_length(const char *bytes, size_t size) {
-    enum { LENGTH_MIN = 4 };
+    constexpr int LENGTH_MIN = 4;
     size_t length = 0;
     for (; length < size && length < TEXT_SHOWN_MAX; length++) {
         if (bytes[length] == '\r' || bytes[length] == '\n') break;
@@ -29,10 +29,10 @@ static int text_length(const char *bytes, size_t size) {
 
 static void describe(const struct segment *segment, const char *bytes, size_t size, char *label,
                      size_t room) {
-    static const char names[][9] = {
-        [SEGMENT_OPEN] = "open",   [SEGMENT_ACCEPT] = "accept",    [SEGMENT_DATA] = "data",
-        [SEGMENT_CLOSE] = "close", [SEGMENT_ACK] = "ack",          [SEGMENT_GAP] = "gap",
-        [SEGMENT_RESET] = "reset", [SEGMENT_DATAGRAM] = "datagram"};
+    static const char names[][9] = {[SEGMENT_OPEN] = "open",   [SEGMENT_ACCEPT] = "accept",
+                                    [SEGMENT_DATA] = "data",   [SEGMENT_CLOSE] = "close",
+                                    [SEGMENT_ACK] = "ack",     [SEGMENT_GAP] = "gap",
+                                    [SEGMENT_RESET] = "reset", [SEGMENT_DATAGRAM] = "datagram"};
     const int length = text_length(bytes, size);
     snprintf(label, room, "%s port %u to %u bytes %zu%s%.*s%s", names[segment->kind],
              segment->source.port, segment->target.port, size, length > 0 ? ": " : "", length,

@@ -9,7 +9,8 @@
 #include "socket_state.h"
 
 /* These are the defaults of Linux. */
-enum { PIPE_CAPACITY = 64 << 10, PIPE_CAPACITY_MAX = 1 << 20 };
+constexpr int PIPE_CAPACITY = 64 << 10;
+constexpr int PIPE_CAPACITY_MAX = 1 << 20;
 
 static int open_pair(int family, int type, int flags, int descriptors[2]) {
     const bool is_pipe = family == AF_UNSPEC;

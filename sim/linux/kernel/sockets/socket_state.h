@@ -20,7 +20,9 @@
 #define ADDRESS_OF(argument) ((argument).__sockaddr__)
 
 /* The most bytes that a stream may have written and its peer not yet read, as with the buffers of Linux. */
-enum { STREAM_CAPACITY = 4 << 20, DATAGRAMS_CAPACITY = 208 << 10, DATAGRAM_MAX = 65507 };
+constexpr int STREAM_CAPACITY = 4 << 20;
+constexpr int DATAGRAMS_CAPACITY = 208 << 10;
+constexpr int DATAGRAM_MAX = 65507;
 
 struct byte_queue {
     char *memory;
@@ -96,7 +98,7 @@ int socket_take_error(struct socket *);
 static inline bool socket_is_pipe(const struct socket *s) { return s->family == AF_UNSPEC; }
 
 /* Each counts the dials of one port that have failed since the last one succeeded. */
-enum { FAILED_DIALS_MAX = 4 };
+constexpr int FAILED_DIALS_MAX = 4;
 extern struct failed_dial {
     uint32_t node, port, count;
     int error;

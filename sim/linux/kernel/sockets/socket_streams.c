@@ -12,9 +12,12 @@
 #include "linux/kernel/random_bytes.h"
 #include "linux/kernel/threads/scheduler.h"
 
-enum { SEGMENT_BYTES_MAX = 64 << 10, MILLION = 1000 * 1000 };
+constexpr int SEGMENT_BYTES_MAX = 64 << 10;
+constexpr int MILLION = 1000 * 1000;
 /* Linux gives up after about these times without an answer. */
-enum { DIAL_PATIENCE_S = 127, ORPHAN_PATIENCE_S = 60, PATIENCE_S = 924 };
+constexpr int DIAL_PATIENCE_S = 127;
+constexpr int ORPHAN_PATIENCE_S = 60;
+constexpr int PATIENCE_S = 924;
 
 static uint64_t now_us(void) { return kernel_host->now_us; }
 static bool is_local(const struct socket *s) {
@@ -33,7 +36,7 @@ static bool has_linux_timers(void) { return network_place.settings.has_linux_tim
 
 /* As on Linux, the buffers grow while the peer reads, so a small one hardly slows a large transfer. */
 size_t stream_capacity(const struct socket *s, uint64_t consumed) {
-    enum { GROWTH = 8 };
+    constexpr int GROWTH = 8;
     const uint32_t first = network_place.settings.socket_buffer;
     return first == 0 || is_local(s) ? STREAM_CAPACITY
                                      : MIN(first + consumed / GROWTH, STREAM_CAPACITY);
@@ -116,7 +119,7 @@ void stream_dial(struct socket *s) {
 
 /* Returns the size of a first part that travels alone, or 0. */
 static size_t choose_split(const struct socket *s, size_t size) {
-    enum { SPLIT_EVERY = 8 };
+    constexpr int SPLIT_EVERY = 8;
     if (is_local(s) || !kernel_host->splits_writes(kernel_host)) return 0;
     uint64_t state = s->stream.token + s->stream.written;
     return random_step(&state) % SPLIT_EVERY == 0 ? random_step(&state) % size : 0;
@@ -377,7 +380,9 @@ static uint64_t patience_us(const struct socket *s) {
 
 /* The pauses double. They stay well below the limit of a stall, which is 60 of the longest election timeouts. */
 static uint64_t pause_us(uint64_t waited_us) {
-    enum { FIRST_US = 200 * 1000, LONGEST_US = 120 * MILLION, ELECTIONS_MAX = 32 };
+    constexpr int FIRST_US = 200 * 1000;
+    constexpr int LONGEST_US = 120 * MILLION;
+    constexpr int ELECTIONS_MAX = 32;
     const uint64_t election_us = network_place.election_us;
     if (!has_linux_timers()) return MIN(MAX(waited_us, election_us / 2), 2 * election_us);
     return MIN(waited_us + FIRST_US, MIN(ELECTIONS_MAX * election_us, LONGEST_US));

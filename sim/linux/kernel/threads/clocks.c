@@ -6,7 +6,7 @@
 #include <sys/select.h>
 #include <unistd.h>
 
-enum { MILLION = 1000 * 1000 };
+constexpr int MILLION = 1000 * 1000;
 
 /* ---- clocks ---- */
 
@@ -51,7 +51,8 @@ REPLACES int clock_getres(clockid_t clock, struct timespec *out) {
 REPLACES int gettimeofday(struct timeval *out, int zone[2]);
 REPLACES int gettimeofday(struct timeval *out, int zone[2]) {
     const uint64_t us = read_us(CLOCK_REALTIME);
-    if (out != nullptr) *out = (struct timeval){(time_t)(us / MILLION), (suseconds_t)(us % MILLION)};
+    if (out != nullptr)
+        *out = (struct timeval){(time_t)(us / MILLION), (suseconds_t)(us % MILLION)};
     if (zone != nullptr) zone[0] = zone[1] = 0;
     return 0;
 }

@@ -55,7 +55,8 @@ uintptr_t fiber_interrupted_stack(const void *signal_context) {
 }
 
 void fiber_undo_wild_call(void *signal_context, uintptr_t fault_address) {
-    enum { LINK_REGISTER = 30, INSTRUCTION_SIZE = 4 };
+    constexpr int LINK_REGISTER = 30;
+    constexpr int INSTRUCTION_SIZE = 4;
     mcontext_t *machine = &((ucontext_t *)signal_context)->uc_mcontext;
     if (machine->pc == fault_address) machine->pc = machine->regs[LINK_REGISTER] - INSTRUCTION_SIZE;
 }

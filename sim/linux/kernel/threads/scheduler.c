@@ -205,7 +205,8 @@ static void thread_main(void) {
 
 /* Stacks whose tops had the same offset in a page would compete for the same lines of the cache. */
 static void give_stack(struct thread *thread, void (*main_function)(void)) {
-    enum { COLOURS = 32, CACHE_LINE = 64 };
+    constexpr int COLOURS = 32;
+    constexpr int CACHE_LINE = 64;
     thread->stack_index = free_stack_count > 0 ? free_stacks[--free_stack_count] : stack_count++;
     assert(thread->stack_index < SCHEDULER_STACKS);
     thread->stack = kernel_hooks.stack(thread->stack_index);
@@ -314,7 +315,7 @@ static bool has_spun_out(const struct thread *t) { return t->spun_us > t->spin_a
 /* Threads that have piled up wake each other in numbers that grow with the square of their count, so
  * many of them reach the limit without any loop. */
 static void count_operation(void) {
-    enum { HERD_MIN = THREADED_THREADS_MAX / 4 };
+    constexpr int HERD_MIN = THREADED_THREADS_MAX / 4;
     if (++event.operations <= OPERATIONS_MAX) return;
     const bool is_herd = thread_count >= HERD_MIN && !has_spun_out(scheduler_current);
     kernel_panic(is_herd ? "too many threads" : "busy loop",
@@ -326,7 +327,8 @@ static bool waits_without_timeout(const struct thread *thread) {
 }
 
 static bool depends_on_owner(const struct thread *thread) {
-    return waits_without_timeout(thread) && thread->wait.owner != nullptr && *thread->wait.owner != 0;
+    return waits_without_timeout(thread) && thread->wait.owner != nullptr &&
+           *thread->wait.owner != 0;
 }
 
 /* nullptr also if the owner has ended. */
@@ -360,7 +362,7 @@ static struct thread *last_owner(struct thread *thread) {
 
 /* The margin leaves room for the threads that the next event starts. */
 bool scheduler_is_nearly_full(void) {
-    enum { MARGIN = 32 };
+    constexpr int MARGIN = 32;
     return thread_count >= THREADED_THREADS_MAX - MARGIN;
 }
 
@@ -417,14 +419,15 @@ bool scheduler_wait(struct wait wait) {
 void scheduler_log_wake_ups(void) { logs_wake_ups = true; }
 
 bool scheduler_wakes_spuriously(void) {
-    enum { ODDS = 16 };
+    constexpr int ODDS = 16;
     if (scheduler_current == &outside || scheduler_is_quiet()) return false;
     if (kernel_host->schedule.seed == 0) return false;
     uint64_t random = (uint64_t)++event.wakeable_waits << 32 | kernel_host->schedule.seed;
     if (random_step(&random) % ODDS != 0) return false;
     if (kernel_is_tracing && logs_wake_ups) {
-        const char *site =
-            kernel_hooks.function_of != nullptr ? kernel_hooks.function_of(scheduler_current) : nullptr;
+        const char *site = kernel_hooks.function_of != nullptr
+                               ? kernel_hooks.function_of(scheduler_current)
+                               : nullptr;
         char line[400];
         snprintf(line, sizeof line, "thread %d wakes spuriously%s%s", scheduler_current->id,
                  site != nullptr ? " in " : "", site != nullptr ? site : "");
@@ -445,7 +448,7 @@ static void yield(void) {
 static const char computation;
 
 static void sleep_for_poll(uint32_t duration_us) {
-    enum { EXPLICIT_POLLS_MIN = POLLS_MAX / 64 };
+    constexpr int EXPLICIT_POLLS_MIN = POLLS_MAX / 64;
     const bool may_compute = scheduler_current->explicit_polls < EXPLICIT_POLLS_MIN;
     scheduler_wait((struct wait){.reason = WAIT_POLL,
                                  .object = may_compute ? &computation : nullptr,
@@ -454,7 +457,7 @@ static void sleep_for_poll(uint32_t duration_us) {
 
 /* The limit allows for 30 million basic blocks. A thread that spins until the next event reaches it. */
 void scheduler_finish_computations(void) {
-    enum { ROUNDS_MAX = 64 };
+    constexpr int ROUNDS_MAX = 64;
     for (int round = 0; round < ROUNDS_MAX && !scheduler_has_failed(); round++) {
         if (scheduler_wake(&computation, INT_MAX) == 0) return;
         for (struct thread *t = ready.first; t != nullptr; t = t->next_in_queue) t->spun_us = 0;
@@ -511,7 +514,7 @@ static void sleep_for_spin(void) {
 }
 
 void scheduler_spin(void) {
-    enum { YIELDS_MAX = 8 }; /* The threads that are ready may all spin. */
+    constexpr int YIELDS_MAX = 8; /* The threads that are ready may all spin. */
     scheduler_current->polls += POLLS_MAX / YIELDS_MAX;
     scheduler_current->explicit_polls += POLLS_MAX / YIELDS_MAX;
     if (ready.first != nullptr && scheduler_current->polls < POLLS_MAX) yield();
@@ -551,7 +554,8 @@ void scheduler_lock_point(void) {
 /* The window of a race may be a few blocks wide, and lie thousands of blocks into an event. So each
  * schedule has a scale of its own, and the gaps widen as a thread runs, which bounds their cost. */
 static uint32_t draw_gap(void) {
-    enum { SCALE_MIN = 4, SCALES = 9 };
+    constexpr int SCALE_MIN = 4;
+    constexpr int SCALES = 9;
     const struct host_schedule *schedule = &kernel_host->schedule;
     if (schedule->seed == 0 && schedule->stall_point == 0) return GAP_MAX;
     if (event.first_gap_max == 0) {

@@ -34,14 +34,14 @@ struct wait {
     enum wait_reason reason;
     const void *object;   /* What scheduler_wake() names; may be nullptr. */
     uint64_t deadline_us; /* See DEADLINE_NEVER. */
-    const int *owner;     /* The id of the only thread that can end the wait, or 0; may be nullptr. */
+    const int *owner; /* The id of the only thread that can end the wait, or 0; may be nullptr. */
 };
 
-enum { SCHEDULER_STACKS = THREADED_THREADS_MAX + 1 }; /* One is for status(). */
+constexpr int SCHEDULER_STACKS = THREADED_THREADS_MAX + 1; /* One is for status(). */
 
 /* The C library of threaded.h keeps this for each thread. */
 struct thread_storage {
-    char *variables;   /* Of all libraries; nullptr before the thread runs, and after it has ended. */
+    char *variables; /* Of all libraries; nullptr before the thread runs, and after it has ended. */
     uintptr_t pointer; /* Its own thread pointer (thread_pointer.h), or 0. */
     struct key_value *values;
     uint32_t value_count;

@@ -11,7 +11,8 @@
 
 #ifdef __x86_64__
 
-enum { LAP_STEPS_MAX = 512, LAP_REGISTERS = REG_RIP + 1 };
+constexpr int LAP_STEPS_MAX = 512;
+constexpr int LAP_REGISTERS = REG_RIP + 1;
 
 /* It begins as zeros. */
 struct spin_proof {

@@ -8,7 +8,7 @@
 #include "raft/raft.h"
 
 /* Copying from a pool is much faster than generating each byte. */
-enum { POOL_SIZE = 1 << 16 };
+constexpr int POOL_SIZE = 1 << 16;
 static unsigned char pool[2 * POOL_SIZE];
 static uint64_t state;
 
@@ -130,7 +130,7 @@ static void members(const void *node, struct node_members *out) {
 
 /* Fills the words that the core does not use. */
 static void image(const void *node, struct node_image *out) {
-    enum { USED = RAFT_SESSIONS_MAX * sizeof(struct raft_session) / sizeof(uint64_t) };
+    constexpr int USED = RAFT_SESSIONS_MAX * sizeof(struct raft_session) / sizeof(uint64_t);
     scribble(out, sizeof *out);
     node_raft.image(node, out);
     for (uint32_t i = USED; i < NODE_EXTRA_MAX; i++) out->extra[i] = next_word();

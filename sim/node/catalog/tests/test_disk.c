@@ -10,7 +10,8 @@ static struct disk disk;
 
 /* ---- the naive twin ---- */
 
-enum { MODEL_INDEX_MAX = 1500, MODEL_WRITES_MAX = 150 };
+constexpr int MODEL_INDEX_MAX = 1500;
+constexpr int MODEL_WRITES_MAX = 150;
 
 /* The state that a list of writes leads to. Entries are stored at their index; those up to the
  * snapshot's index are not compared. */
@@ -270,7 +271,7 @@ Test(disk, lose_keeps_what_was_synced) {
 /* Goal: a snapshot replaces the entries that it covers, no others (7). Method: a snapshot at
  * each index of a log and beyond its end. */
 Test(disk, snapshot_drops_the_prefix) {
-    enum { LAST = 10 };
+    constexpr int LAST = 10;
     for (uint64_t index = 0; index <= LAST + 3; index++) {
         disk_clear(&disk);
         write_log(1, LAST, 1);
@@ -303,7 +304,7 @@ Test(disk, installed_snapshot_replaces_the_log) {
 /* Goal: a write replaces a conflicting suffix, however short the write is (5.3). Method: each
  * place of a log, each length of a rewrite, above each snapshot. */
 Test(disk, rewrite_truncates) {
-    enum { LAST = 12 };
+    constexpr int LAST = 12;
     for (uint64_t base = 0; base < LAST; base++)
         for (uint64_t from = base + 1; from <= LAST + 1; from++)
             for (uint32_t count = 0; count <= 3; count++) {

@@ -8,7 +8,8 @@
 #include "run/plan/profile.h"
 #include "run/seed/run.h"
 
-enum { SEEDS = 6, STEPS = 400 };
+constexpr int SEEDS = 6;
+constexpr int STEPS = 400;
 
 static void execute(struct simulator *s, enum profile profile, uint64_t seed,
                     struct run_result *out) {

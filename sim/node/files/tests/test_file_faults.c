@@ -119,7 +119,8 @@ Test(file_faults, with_pages_a_kill_ends_a_write_only_between_them) {
 /* Method: with every tear allowed, 1,000 seeds choose a crash after writes of whole pages. Some syncs
  * fail. The count of torn pages shows that the same seeds do tear them with small sectors. */
 static uint32_t count_torn_pages(struct files_model model, bool is_kill) {
-    enum { PAGES = 3, WRITES = 4 };
+    constexpr int PAGES = 3;
+    constexpr int WRITES = 4;
     struct choice_probabilities probabilities = {0};
     for (size_t i = 0; i < sizeof probabilities.by_label / sizeof probabilities.by_label[0]; i++)
         probabilities.by_label[i] = CHOICE_UNIFORM;
@@ -434,7 +435,7 @@ Test(file_faults, corruption_is_durable_and_numbers_the_sectors_of_all_files) {
 }
 
 Test(file_faults, a_crash_copies_no_synced_bytes) {
-    enum { SIZE = 1 << 20 };
+    constexpr int SIZE = 1 << 20;
     put("a", SIZE / FILES_SECTOR / 2);
     files_allocate(f, file, SIZE);
     sync_file();

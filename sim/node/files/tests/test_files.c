@@ -311,7 +311,8 @@ Test(files, a_link_outlives_the_lost_directory_of_its_file) {
 }
 
 Test(files, only_written_blocks_take_memory) {
-    enum { SIZE = 64 << 20, FAR = SIZE - FILES_BLOCK - 2 };
+    constexpr int SIZE = 64 << 20;
+    constexpr int FAR = SIZE - FILES_BLOCK - 2;
     const int file = create("a", "near");
     char bytes[8];
     cr_assert_eq(files_allocate(f, file, SIZE), 0);

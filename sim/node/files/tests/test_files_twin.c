@@ -9,7 +9,12 @@
 
 #include "node/files/inodes.h"
 
-enum { RUNS = 600, STEPS = 200, SIZE = 144, PATHS = 6, HANDLES = 4, SYNCS = 3 };
+constexpr int RUNS = 600;
+constexpr int STEPS = 200;
+constexpr int SIZE = 144;
+constexpr int PATHS = 6;
+constexpr int HANDLES = 4;
+constexpr int SYNCS = 3;
 enum {
     CELL = 64,
     SECTOR_CELLS = FILES_SECTOR / CELL,

@@ -5,7 +5,8 @@
 
 #include "node/files/files.h"
 
-enum { PAGES = 8, SIZE = PAGES * FILES_BLOCK };
+constexpr int PAGES = 8;
+constexpr int SIZE = PAGES * FILES_BLOCK;
 
 static struct files *f, *copy;
 static int file;

@@ -36,7 +36,7 @@ Test(excerpt, is_valid_utf8) {
 /* Method: every length and position, with printable and with escaped bytes, for a changed byte and
  * for a text that ends early. */
 Test(excerpt, shows_a_difference_at_any_position) {
-    enum { SIZE = 100 };
+    constexpr int SIZE = 100;
     char actual[SIZE], expected[SIZE];
     for (int filler = 0; filler <= 2 * 'x'; filler += 'x')
         for (size_t size = 1; size <= SIZE; size++)

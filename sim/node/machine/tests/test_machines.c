@@ -6,7 +6,7 @@
 
 #include "node/machine/machines.h"
 
-enum { MEMORY_MAX = 4096 };
+constexpr int MEMORY_MAX = 4096;
 struct machine {
     const struct machine_impl *impl;
     uint64_t index;

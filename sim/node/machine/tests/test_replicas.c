@@ -54,7 +54,7 @@ static size_t query_writing(void *m, const char *text, char *reply, size_t max) 
 }
 /* These put a long, constant prefix before the difference. */
 static const char prefix[] = "table=accounts shard=seven replica=west schema=12 ";
-enum { PREFIX_SIZE = sizeof prefix - 1 };
+constexpr int PREFIX_SIZE = sizeof prefix - 1;
 static size_t describe_long(void *m, char *text, size_t max) {
     memcpy(text, prefix, PREFIX_SIZE);
     return PREFIX_SIZE + right->describe(m, text + PREFIX_SIZE, max - PREFIX_SIZE);
@@ -212,8 +212,8 @@ Test(replicas, equal_descriptions_give_way_to_bytes) {
     wrong.describe = describe_constant;
     struct replicas *r = play(&wrong);
     const char *text = replicas_violation(r)->text;
-    cr_expect(strstr(text, "output of save()") != nullptr && strstr(text, "a store") == nullptr, "%s",
-              text);
+    cr_expect(strstr(text, "output of save()") != nullptr && strstr(text, "a store") == nullptr,
+              "%s", text);
     replicas_free(r);
 }
 

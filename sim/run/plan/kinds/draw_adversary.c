@@ -143,7 +143,8 @@ static void draw_timed_moves(struct draw *d) {
  * most of a server's steps, and it needs a snapshot only after dozens of writes. Its snapshots lead into most
  * of its rare code. */
 void draw_moves(struct draw *d) {
-    enum { SERVER_LENGTH = 3, REQUESTS_PER_ELECTION = 20 };
+    static constexpr int SERVER_LENGTH = 3;
+    constexpr int REQUESTS_PER_ELECTION = 20;
     draw_adversary(d);
     const uint32_t steps =
         between(d, 800, 1700) * (profile_node(d->request, node_is_server) ? SERVER_LENGTH : 1);

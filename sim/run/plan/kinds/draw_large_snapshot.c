@@ -5,7 +5,10 @@
  * commands, and its only fault is a follower that misses two compactions. The network and the disks are fast enough for
  * a node that ignores `chunk`, and sends thousands of chunks one at a time. */
 void draw_large_snapshot(struct draw *d) {
-    enum { STEPS_PER_NODE = 20, CHUNKS = 16, SIZE_MIN = (4 << 20) + 1, SIZE_MOST = 4500 * 1000 };
+    constexpr int STEPS_PER_NODE = 20;
+    constexpr int CHUNKS = 16;
+    constexpr int SIZE_MIN = (4 << 20) + 1;
+    constexpr int SIZE_MOST = 4500 * 1000;
     struct cluster_config *config = d->config;
     config->nodes = profile_usual_nodes(d->request);
     config->steps = STEPS_PER_NODE * config->nodes;

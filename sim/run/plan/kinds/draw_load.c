@@ -13,7 +13,7 @@ static void draw_full_logs(struct draw *d) {
     set_percent(d, CHOICE_INTERRUPT_WRITES, 30);
     set_percent(d, CHOICE_VICTIM, 80);
     set_percent(d, CHOICE_STOP, 3);
-    enum { SELDOM = 10 }; /* A gap in the log would shorten it again. */
+    constexpr int SELDOM = 10; /* A gap in the log would shorten it again. */
     set_percent(d, CHOICE_TEAR, SELDOM);
     set_percent(d, CHOICE_TEAR_AGAIN, SELDOM);
     set_percent(d, CHOICE_CRASH_KIND, SELDOM);

@@ -31,7 +31,7 @@ static uint32_t draw_fast_nodes(struct draw *d) {
 /* The shortest latency is the longest one that config_least_election_us() accepts. It mostly varies little,
  * because a still slower packet often causes an election, which repairs much. */
 void draw_slow_links(struct draw *d) {
-    enum { TRIPS_PER_ELECTION = 12 };
+    constexpr int TRIPS_PER_ELECTION = 12;
     struct cluster_config *config = d->config;
     draw_swarm_faults(d);
     const bool has_absences = between(d, 0, 3) != 0;

@@ -6,8 +6,10 @@
  * clients would add many heartbeats to each command. A cluster is large only if the request allows no other,
  * and its warm-up is then bounded. */
 static void draw_length(struct draw *d) {
-    enum { ENTRIES_MIN = 1100, ENTRIES_MAX = 4 * ENTRIES_MIN - 1, COPIES_MAX = 6 * ENTRIES_MIN };
-    enum { NODES_MAX = 7 };
+    constexpr int ENTRIES_MIN = 1100;
+    constexpr int ENTRIES_MAX = 4 * ENTRIES_MIN - 1;
+    constexpr int COPIES_MAX = 6 * ENTRIES_MIN;
+    constexpr int NODES_MAX = 7;
     struct cluster_config *config = d->config;
     limit(&config->nodes, d->request->nodes_min > NODES_MAX ? d->request->nodes_min : NODES_MAX);
     limit(&config->client_us, 10 * MS);
@@ -65,6 +67,6 @@ void draw_absence(struct draw *d) {
 }
 
 void draw_fill(struct draw *d) {
-    enum { KEYS = 2100 }; /* They overflow a counter of 11 bits. */
+    constexpr int KEYS = 2100; /* They overflow a counter of 11 bits. */
     leave_follower_out(d, KEYS);
 }

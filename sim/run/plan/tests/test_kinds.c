@@ -6,7 +6,7 @@
 #include "run/plan/draw.h"
 #include "run/plan/profile.h"
 
-enum { SEEDS = 20000 };
+constexpr int SEEDS = 20000;
 
 static const struct host_impl with_snapshots = {.capabilities = HOST_SNAPSHOTS | HOST_FILE_ERRORS};
 

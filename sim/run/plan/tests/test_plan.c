@@ -48,7 +48,7 @@ Test(plan, any_bytes_give_a_valid_configuration) {
 
 /* Goal: every fault meets every feature. Method: each pair occurs among the seeds of `independent`. */
 Test(plan, every_fault_meets_every_feature) {
-    enum { FEATURES = 8 };
+    constexpr int FEATURES = 8;
     static uint32_t pairs[CHOICE_LABEL_COUNT][FEATURES];
     struct profile_request r = request(PROFILE_INDEPENDENT);
     for (uint32_t seed = 0; seed < 10000; seed++) {
@@ -105,7 +105,7 @@ Test(plan, phases_go_to_swarm_and_independent) {
     }
 }
 
-enum { RECORD_MAX = 1 << 18 };
+constexpr int RECORD_MAX = 1 << 18;
 
 static struct run_result record(struct simulator *s, const struct plan *plan,
                                 struct cluster_config *config, struct choice_list *list) {

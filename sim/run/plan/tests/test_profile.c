@@ -8,7 +8,7 @@
 
 #include "node/catalog/node_facts.h"
 
-enum { SEEDS = 10000 };
+constexpr int SEEDS = 10000;
 
 /* ---- profiles ---- */
 
@@ -127,7 +127,7 @@ static uint64_t requests(void) {
 }
 
 /* The sets of this file hold the first 64 labels, which include all that it names. */
-enum { SET_LABELS = CHOICE_LABEL_COUNT < 64 ? CHOICE_LABEL_COUNT : 64 };
+constexpr int SET_LABELS = CHOICE_LABEL_COUNT < 64 ? CHOICE_LABEL_COUNT : 64;
 
 static uint64_t labels_on(const struct choice_probabilities *probabilities) {
     uint64_t set = 0;

@@ -32,7 +32,7 @@ struct query {
 };
 #define SAY(q, ...)                                                                                \
     do {                                                                                           \
-        if ((q)->is != nullptr) text_add((q)->is, __VA_ARGS__);                                       \
+        if ((q)->is != nullptr) text_add((q)->is, __VA_ARGS__);                                    \
     } while (0)
 
 static const struct node_view *view_of(const struct query *q) {
@@ -280,7 +280,8 @@ static const char *executed_name(const struct query *q, uint32_t i) {
 
 /* Of a long list, the part around the first difference is shown. */
 static bool has_history(const struct query *q) {
-    enum { SHOWN_BEFORE = 4, SHOWN_MAX = 12 };
+    constexpr int SHOWN_BEFORE = 4;
+    constexpr int SHOWN_MAX = 12;
     const struct scenario *s = q->player->scenario;
     const uint32_t count = count_executed(q), wanted = statement_command_count(q->statement);
     if (q->is == nullptr && count != wanted) return false;
@@ -353,7 +354,7 @@ static bool has_read(const struct query *q) {
 
 /* A scenario may state only a long reply as findings print it: its beginning, and "...". */
 static bool is_abbreviation(const char *expected, const char *reply, size_t size) {
-    enum { DOTS = 3 };
+    constexpr int DOTS = 3;
     size_t length = strlen(expected);
     return length >= EXCERPT_WIDTH + DOTS && strcmp(expected + length - DOTS, "...") == 0 &&
            size > length - DOTS && memcmp(reply, expected, length - DOTS) == 0;

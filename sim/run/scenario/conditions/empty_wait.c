@@ -6,7 +6,7 @@
 #include "base/common/node_set.h"
 #include "condition.h"
 
-enum { WORD_BITS = 64 };
+constexpr int WORD_BITS = 64;
 
 static uint64_t bit_of(size_t line) { return (uint64_t)1 << line % WORD_BITS; }
 

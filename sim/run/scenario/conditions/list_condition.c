@@ -44,7 +44,7 @@ static void read_log(struct list_query *q) {
 
 /* `found` is the entry that holds the command, or 0. */
 static void describe_log(const struct list_query *q, uint64_t found, struct text *is) {
-    enum { ENTRIES_SHOWN = 6 };
+    constexpr int ENTRIES_SHOWN = 6;
     const node_id id = q->line.node;
     const struct node_view *v = cluster_view(q->cluster, id);
     log_text_held(q->cluster, id, is);
@@ -233,7 +233,8 @@ static const struct list_result *update_result(struct player *p, const struct st
 }
 
 enum truth list_condition_evaluate(struct player *p, const struct statement *s, struct text *is) {
-    return is != nullptr ? search(p, s, &(struct command_cursor){0}, is) : update_result(p, s)->truth;
+    return is != nullptr ? search(p, s, &(struct command_cursor){0}, is)
+                         : update_result(p, s)->truth;
 }
 
 /* Returns false if the command still lacks a copy or a commit. */

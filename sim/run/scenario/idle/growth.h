@@ -12,7 +12,7 @@
 #include "base/common/text.h"
 #include "base/common/usage.h"
 
-enum { GROWTH_LEVELS = 4 };
+constexpr int GROWTH_LEVELS = 4;
 
 /* The usage of one node in the last windows, the newest one last. It begins with all fields 0. */
 struct growth {

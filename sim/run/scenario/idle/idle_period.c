@@ -127,7 +127,7 @@ static bool has_growing_disk(const struct idle_period *idle, node_set nodes) {
 
 /* The simulator keeps each unsynced write in its heap, even if it overwrites an earlier one. */
 static bool has_many_unsynced(const struct cluster *c) {
-    enum { WRITES_MAX = 32 };
+    constexpr int WRITES_MAX = 32;
     FOR_EACH_NODE (id, cluster_ids(c))
         if (c->disk_driver->unsynced(c, id) > WRITES_MAX) return true;
     return false;

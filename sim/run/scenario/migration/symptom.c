@@ -53,7 +53,7 @@ static bool names_unelected_leader(const struct cluster *c, const struct symptom
 /* Heartbeats are counted as in check_catch_up.c, but also while the follower may await a repeated append. */
 static bool sends_entries_late(struct symptom_watch *w, const struct cluster *c,
                                const struct symptom *s) {
-    enum { LATE_HEARTBEATS_MAX = 3 };
+    constexpr int LATE_HEARTBEATS_MAX = 3;
     if (!c->is_liveness_phase || c->level < LEVEL_LOG || !is_step_of(c, s->node)) return false;
     if (c->record.source == s->other) w->contact_us = c->clock_us;
     if (c->record.event != NODE_TIMEOUT || c->clock_us - w->contact_us < c->config.heartbeat_us / 2)

@@ -8,7 +8,7 @@
 #include "cluster/world/cluster.h"
 #include "run/scenario/scenario.h"
 
-enum { PLANNED_FAULTS_MAX = 256 };
+constexpr int PLANNED_FAULTS_MAX = 256;
 
 struct planned_faults {
     uint32_t count;

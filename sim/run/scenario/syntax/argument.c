@@ -15,28 +15,22 @@
 
 typedef unsigned long long ull; /* For printf. */
 
-const char *const argument_types[] = {"",
-                                      "pre-vote",
-                                      "pre-vote-reply",
-                                      "vote",
-                                      "vote-reply",
-                                      "append",
-                                      "append-reply",
-                                      "snapshot",
-                                      "snapshot-reply",
-                                      "timeout-now",
-                                      "read-index",
-                                      "read-index-reply",
-                                      nullptr};
-const char *const argument_roles[] = {"", "follower", "pre-candidate", "candidate", "leader", nullptr};
+const char *const argument_types[] = {
+    "",           "pre-vote",         "pre-vote-reply", "vote",           "vote-reply",
+    "append",     "append-reply",     "snapshot",       "snapshot-reply", "timeout-now",
+    "read-index", "read-index-reply", nullptr};
+const char *const argument_roles[] = {"",          "follower", "pre-candidate",
+                                      "candidate", "leader",   nullptr};
 /* In the order of enum kv_result. */
-static const char *const results[] = {"", "pending", "ok", "mismatch", "refused", "unknown", nullptr};
+static const char *const results[] = {"",        "pending", "ok",   "mismatch",
+                                      "refused", "unknown", nullptr};
 /* In the order of enum round_kind. */
 static const char *const event_words[] = {"",         "timer",      "sync", "snapshot",
                                           "continue", "disconnect", nullptr};
 /* These are in the order of enum client_wait. */
 static const char *const wait_words[] = {"", "open", "command", "read", "earlier-command", nullptr};
-static const char *const rounds[] = {"", "isolation", "cut", "restart", "transfer", "calm", nullptr};
+static const char *const rounds[] = {"",         "isolation", "cut",  "restart",
+                                     "transfer", "calm",      nullptr};
 static const char *const any_words[] = {"", "any", nullptr};
 /* In the order of enum crash_kind, and of enum relation. */
 static const char *const crash_kinds[] = {"", "power-loss", "kill", nullptr};
@@ -188,7 +182,7 @@ static void print_size(const struct scenario *scenario, const struct argument *a
 
 /* "100/s" */
 static bool read_rate(struct reader *r, const struct argument *a, struct statement *s) {
-    enum { RATE_MAX = 10000 };
+    constexpr int RATE_MAX = 10000;
     reader_skip_blanks(r);
     const char *begin = r->at;
     bool is_rate = reader_number(r, RATE_MAX, a->what, &s->rate) && s->rate > 0;
@@ -412,12 +406,12 @@ static bool read_amount(struct reader *r, const struct argument *a, struct state
 const struct argument argument_table[] = {
     {"NODE", offsetof(struct statement, node), "a node such as n2", nullptr, read_node, print_node,
      is_set_byte},
-    {"SOURCE", offsetof(struct statement, source), "a node such as n1", nullptr, read_node, print_node,
-     is_set_byte},
+    {"SOURCE", offsetof(struct statement, source), "a node such as n1", nullptr, read_node,
+     print_node, is_set_byte},
     {"SET", offsetof(struct statement, set), "a set of nodes such as {n1 n2}", nullptr, read_set,
      print_set, has_members},
-    {"OTHER", offsetof(struct statement, other), "a set of nodes such as {n3 n4}", nullptr, read_set,
-     print_set, has_members},
+    {"OTHER", offsetof(struct statement, other), "a set of nodes such as {n3 n4}", nullptr,
+     read_set, print_set, has_members},
     {"FROM", offsetof(struct statement, set), "a node or a set of nodes", nullptr, read_set,
      print_ends, has_members},
     {"TO", offsetof(struct statement, other), "a node or a set of nodes", nullptr, read_set,
@@ -432,14 +426,14 @@ const struct argument argument_table[] = {
      is_set_word},
     {"SIZE", offsetof(struct statement, size), "a number of nodes such as 5 or 3..7", nullptr,
      read_size, print_size, is_set_long},
-    {"RATE", offsetof(struct statement, rate), "a rate such as 100/s", nullptr, read_rate, print_rate,
-     is_set_long},
+    {"RATE", offsetof(struct statement, rate), "a rate such as 100/s", nullptr, read_rate,
+     print_rate, is_set_long},
     {"TIME", offsetof(struct statement, time_us), "a time such as 50ms", nullptr, read_time,
      print_time, is_set_long},
-    {"TIMES", offsetof(struct statement, least_us), "a time, or a range such as 20ms..50ms", nullptr,
-     read_times, print_times, is_set_long},
-    {"PERCENT", offsetof(struct statement, share), "a probability such as 20%", nullptr, read_percent,
-     print_percent, is_set_long},
+    {"TIMES", offsetof(struct statement, least_us), "a time, or a range such as 20ms..50ms",
+     nullptr, read_times, print_times, is_set_long},
+    {"PERCENT", offsetof(struct statement, share), "a probability such as 20%", nullptr,
+     read_percent, print_percent, is_set_long},
     {"TYPE", offsetof(struct statement, word), "a type of packet such as append", argument_types,
      read_word, print_word, is_set_byte},
     {"ROLE", offsetof(struct statement, word), "follower, pre-candidate, candidate or leader",
@@ -467,26 +461,26 @@ const struct argument argument_table[] = {
      is_set_byte},
     {"STEADY", offsetof(struct statement, has_option), "steady", nullptr, read_option, print_option,
      is_set_byte},
-    {"GARBAGE", offsetof(struct statement, has_option), "garbage", nullptr, read_option, print_option,
-     is_set_byte},
-    {"MACHINE", offsetof(struct statement, has_option), "machine", nullptr, read_option, print_option,
-     is_set_byte},
+    {"GARBAGE", offsetof(struct statement, has_option), "garbage", nullptr, read_option,
+     print_option, is_set_byte},
+    {"MACHINE", offsetof(struct statement, has_option), "machine", nullptr, read_option,
+     print_option, is_set_byte},
     {"SHORT", offsetof(struct statement, has_option), "short", nullptr, read_option, print_option,
      is_set_byte},
     {"QUOTED", offsetof(struct statement, name), "a text in quotes", nullptr, read_quoted,
      print_quoted, is_set_word},
     {"ANSWER", offsetof(struct statement, value), "a text in quotes", nullptr, read_quoted,
      print_quoted, is_set_word},
-    {"COMMAND", offsetof(struct statement, name), "a command such as \"x=1\"", nullptr, read_command,
-     print_text, is_set_word},
+    {"COMMAND", offsetof(struct statement, name), "a command such as \"x=1\"", nullptr,
+     read_command, print_text, is_set_word},
     {"SESSION", offsetof(struct statement, value), "a session such as s1", nullptr, read_name,
      print_text, is_set_word},
     {"READ", offsetof(struct statement, value), "a read such as r1", nullptr, read_name, print_text,
      is_set_word},
     {"SETTING", offsetof(struct statement, name), "a setting of 'raftsim list settings'", nullptr,
      read_setting, print_text, is_set_word},
-    {"NAME", offsetof(struct statement, name), "an option that the node declares", nullptr, read_name,
-     print_text, is_set_word},
+    {"NAME", offsetof(struct statement, name), "an option that the node declares", nullptr,
+     read_name, print_text, is_set_word},
     {"OPERATION", offsetof(struct statement, name), "an operation that the store declares", nullptr,
      read_name, print_text, is_set_word},
     {"SIGNATURE", offsetof(struct statement, value), "a signature of 'raftsim list ignorable'",
@@ -503,8 +497,8 @@ const struct argument argument_table[] = {
      argument_read_written, argument_print_written, is_set_long},
     {"STORED", offsetof(struct statement, stored), "a value such as v1 or absent", nullptr,
      argument_read_stored, argument_print_stored, is_set_long},
-    {"REVISION", offsetof(struct statement, word), "a revision such as 7, newest or newest-2", nullptr,
-     argument_read_revision, argument_print_revision, is_set_byte},
+    {"REVISION", offsetof(struct statement, word), "a revision such as 7, newest or newest-2",
+     nullptr, argument_read_revision, argument_print_revision, is_set_byte},
     {"RESULT", offsetof(struct statement, word), "pending, ok, mismatch, refused or unknown",
      results, read_word, print_word, is_set_byte},
     {"NAMES", 0, "names", nullptr, argument_read_names, argument_print_names, argument_has_items},

@@ -85,7 +85,8 @@ static bool has_meaning(const char *word) {
 }
 
 enum likeness loose_word_likeness(const char *word, const char *ours, size_t length) {
-    enum { STEM_MIN = 4, LONG_WORD = 6 };
+    constexpr int STEM_MIN = 4;
+    constexpr int LONG_WORD = 6;
     const size_t own = strlen(word), shorter = own < length ? own : length;
     if (own == length && memcmp(word, ours, length) == 0) return LIKENESS_SAME;
     for (size_t i = 0; i < sizeof translations / sizeof translations[0]; i++) {

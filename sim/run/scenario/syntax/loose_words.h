@@ -6,7 +6,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum { LOOSE_WORDS_MAX = 16, LOOSE_WORD_SIZE = 64 };
+constexpr int LOOSE_WORDS_MAX = 16;
+constexpr int LOOSE_WORD_SIZE = 64;
 
 struct loose_words {
     uint32_t count;

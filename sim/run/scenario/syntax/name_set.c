@@ -15,7 +15,7 @@ static text_id *place_of(const struct name_set *set, const struct scenario *s, t
 }
 
 static bool grow(struct name_set *set, const struct scenario *s) {
-    enum { CAPACITY_MIN = 16 };
+    constexpr int CAPACITY_MIN = 16;
     struct name_set larger = {.count = set->count, .capacity = 2 * set->capacity + CAPACITY_MIN};
     larger.names = calloc(larger.capacity, sizeof larger.names[0]);
     if (larger.names == nullptr) return false;

@@ -139,7 +139,7 @@ void reader_add_meant(const struct reader *r, struct text *out) {
 }
 
 static void add_expected(const struct reader_words *list, struct text *out) {
-    enum { SHOWN_MAX = 8 };
+    constexpr int SHOWN_MAX = 8;
     if (list->count > SHOWN_MAX) {
         text_add(out, "one of 'raftsim list statements'");
         return;

@@ -8,7 +8,7 @@
 #include "base/common/text.h"
 #include "run/scenario/scenario.h"
 
-enum { READER_WORDS_MAX = 160 };
+constexpr int READER_WORDS_MAX = 160;
 
 /* Words that were expected; they are borrowed. */
 struct reader_words {

@@ -114,7 +114,8 @@ static void take_keywords(struct fit *f) {
 static uint32_t join_words(const struct fit *f, const struct argument *a, uint32_t i,
                            struct text *out) {
     const char *pattern = f->row->pattern;
-    const bool is_only_node = strcmp(a->name, "NODE") == 0 && strstr(pattern, "SOURCE") == nullptr &&
+    const bool is_only_node = strcmp(a->name, "NODE") == 0 &&
+                              strstr(pattern, "SOURCE") == nullptr &&
                               strstr(pattern, "ROLE") == nullptr;
     const bool is_set = is_only_node || loose_word_is_in(a->name, "SET OTHER");
     const bool is_list = a->offset == 0 || strcmp(a->name, "COMMANDS") == 0;
@@ -323,7 +324,8 @@ static void add_end_of_fault(struct fit *f, const struct statement *s, const cha
 static void add_further_lines(struct fit *f, const char *line, struct text *out) {
     const int points = f->points;
     const bool is_partition = f->form == FORM_PARTITION;
-    const bool repeats = f->first != nullptr && (is_partition || strcmp(f->first->name, "NODE") == 0);
+    const bool repeats =
+        f->first != nullptr && (is_partition || strcmp(f->first->name, "NODE") == 0);
     while (repeats && f->row->kind == KIND_ACTION && strstr(f->row->pattern, "SOURCE") == nullptr) {
         char value[LINE_SIZE];
         struct text t = text_begin(value, sizeof value);
@@ -398,7 +400,7 @@ static bool add_loop(const struct fit *f, const char *line, struct text *out) {
 
 void suggestion_add(const struct reader *r, statement_reader *read, bool allows_head,
                     struct text *out) {
-    enum { POINTS_MIN = 2 };
+    constexpr int POINTS_MIN = 2;
     struct reader scratch = {
         .scenario = r->scenario, .node_count = r->node_count, .is_manual = r->is_manual};
     struct loose_words words;

@@ -112,7 +112,7 @@ Test(circumstances, a_recording_has_those_of_its_run) {
 
 /* A condition unmasks a new bug only in the runs that lack it. */
 Test(circumstances, a_twentieth_of_the_default_seeds_lacks_each_event) {
-    enum { SEEDS = 320 };
+    constexpr int SEEDS = 320;
     uint32_t runs[MET_COUNT] = {0};
     open_simulator("hosted:raft");
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {

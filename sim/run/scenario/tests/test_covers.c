@@ -46,7 +46,7 @@ static void play(void *context) {
 
 /* A node that dies, or hangs, fails the scenario, too. */
 static bool passes(struct covering *s) {
-    enum { SECONDS_MAX = 20 };
+    constexpr int SECONDS_MAX = 20;
     static struct crash crash;
     crash_keep(&crash); /* Where a rule is broken, it is expected. */
     return crash_trap_call(play, s, SECONDS_MAX) == 0 && s->result.outcome == PLAY_PASSED;
@@ -80,7 +80,8 @@ Test(covers, reach_the_rules_that_they_cover) {
         for (uint32_t j = 0; j < line->item_count; j++) {
             const char *name = scenario_text(&s->scenario, items[j].name);
             const struct node_mark *m = find_rule(name);
-            cr_expect(m != nullptr, "%s covers '%s', which is no rule of raft/mark.h", s->path, name);
+            cr_expect(m != nullptr, "%s covers '%s', which is no rule of raft/mark.h", s->path,
+                      name);
             if (m != nullptr) cr_expect(m->count > 0, "%s never reaches %s", s->path, name);
         }
     }

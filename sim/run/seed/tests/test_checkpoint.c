@@ -12,7 +12,7 @@
 #include "run/plan/profile.h"
 #include "run/seed/run.h"
 
-enum { SIZE_MAX_BYTES = 4 << 20 };
+constexpr int SIZE_MAX_BYTES = 4 << 20;
 
 /* The bytes of a cluster and of its checks. */
 struct image {

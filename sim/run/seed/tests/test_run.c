@@ -22,7 +22,7 @@ static const struct setup setups[] = {
     {PROFILE_SPLIT, 9, 1500},  {PROFILE_LOSSY, 2, 1000}, {PROFILE_SWARM, NODE_MAX, 3000},
     {PROFILE_CRASHY, 4, 1500}, {PROFILE_CALM, 3, 1000},
 };
-enum { SETUP_COUNT = sizeof setups / sizeof setups[0] };
+constexpr int SETUP_COUNT = sizeof setups / sizeof setups[0];
 
 static void draw(const struct setup *w, uint64_t seed, struct cluster_config *config,
                  struct choice_probabilities *probabilities) {
@@ -97,7 +97,7 @@ Test(run, reused_simulator_remembers_nothing) {
  * and uses the whole list; a list that is cut short continues with default answers and is no
  * divergence; a list of another configuration is one. */
 Test(run, replay_is_the_same_run) {
-    enum { CHOICES_MAX = 1 << 20 };
+    constexpr int CHOICES_MAX = 1 << 20;
     struct choice *items = malloc(CHOICES_MAX * sizeof *items);
     struct simulator s;
     cr_assert(items != nullptr && simulator_new(&s, &node_raft, CHECK_ALL));

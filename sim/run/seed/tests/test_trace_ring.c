@@ -8,7 +8,7 @@
 #include "run/seed/run.h"
 #include "run/seed/trace.h"
 
-enum { CAPACITY = 3 };
+constexpr int CAPACITY = 3;
 
 static char *print(const struct trace_ring *ring) {
     char *text = nullptr;

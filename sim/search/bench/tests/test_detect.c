@@ -36,7 +36,8 @@ static struct detect_experiment experiment_of(const struct node_impl *impl, uint
  * a search has one trial. Method: two trials of a node that dies at its first command, and of the
  * core. */
 Test(detect, clients_do_not_see_a_death) {
-    enum { ROWS = 4, TRIALS = 2 };
+    constexpr int ROWS = 4;
+    constexpr int TRIALS = 2;
     struct node_impl impl = node_raft;
     impl.step = step_abort;
     const struct detect_experiment rows[ROWS] = {
@@ -70,7 +71,8 @@ Test(detect, clients_do_not_see_a_death) {
 /* Goal: a trial in which nothing was seen counts as longer than all others, and one that did not end
  * does not count. Method: of ten trials, so many have seen the bug, after 1, 2, 3 ... steps. */
 Test(detect, misses_count_as_long) {
-    enum { TRIALS = 11, DONE = 10 };
+    constexpr int TRIALS = 11;
+    constexpr int DONE = 10;
     struct detect_experiment row = {0};
     for (uint32_t detected = 0; detected <= DONE; detected++) {
         struct detect_sample samples[TRIALS * ORACLE_COUNT] = {{0}};

@@ -7,7 +7,7 @@
 #include "run/seed/capability.h"
 #include "search/campaign/known.h"
 
-enum { LIST_SIZE = IGNORED_MAX * IGNORED_SIGNATURE_SIZE };
+constexpr int LIST_SIZE = IGNORED_MAX * IGNORED_SIGNATURE_SIZE;
 
 static void add_item(struct text *t, const char *item) {
     text_add(t, "%s%s", t->length > 0 ? ", " : "", item);
@@ -43,7 +43,7 @@ static void note_ignored(struct verdict *v, const struct ignored *list) {
 
 /* Most entries of a library's file are too rare for a short campaign. */
 static void note_unmatched(struct verdict *v, const struct known_list *list, bool names_all) {
-    enum { LISTED_MAX = 5 };
+    constexpr int LISTED_MAX = 5;
     char lines[LIST_SIZE];
     struct text t = text_begin(lines, sizeof lines);
     size_t count = 0;
@@ -130,7 +130,8 @@ static void note_unexercised(struct verdict *v, const struct campaign *c,
 
 /* A correct node may need an exemption in every case. */
 static void note_exemptions(struct verdict *v, const struct case_counts *counts, bool names_all) {
-    enum { CASES_MIN = 100, PERCENT_MIN = 95 };
+    constexpr int CASES_MIN = 100;
+    constexpr int PERCENT_MIN = 95;
     FOR_EACH_MESSAGE (m) {
         const uint64_t cases = case_count_of(counts, m);
         const struct exempted_cases exempted =
@@ -146,7 +147,7 @@ static void note_exemptions(struct verdict *v, const struct case_counts *counts,
 }
 
 static void note_missed_aims(struct verdict *v, const struct tally *tally) {
-    enum { RUNS_MIN = 10 };
+    constexpr int RUNS_MIN = 10;
     char names[LIST_SIZE];
     struct text t = text_begin(names, sizeof names);
     for (int i = 0; i < PROFILE_COUNT; i++) {

@@ -8,7 +8,7 @@ struct campaign;
 struct claims;
 struct json_object;
 
-enum { OMISSION_COUNT = 23 };
+constexpr int OMISSION_COUNT = 23;
 
 /* All zeros: nothing is known to be omitted. */
 struct omissions {

@@ -11,7 +11,7 @@
 #include "node/catalog/node_facts.h"
 #include "node/catalog/wording.h"
 
-enum { WORDS_SIZE = 512 };
+constexpr int WORDS_SIZE = 512;
 
 /* These cases were exempted for something that raftsim could not see, and nothing has settled them. */
 static void print_partly_off(FILE *out, const struct exemption_counts *counts) {

@@ -21,7 +21,7 @@
 
 /* ---- how 0.11.0 read a symbol: stored entries depend on each of its mistakes ---- */
 
-enum { FORMER_SIZE = 200 }; /* Of a symbol, and of a name. */
+constexpr int FORMER_SIZE = 200; /* Of a symbol, and of a name. */
 
 struct word {
     const char *text;
@@ -108,7 +108,7 @@ static void add_former_rust_name(struct text *name, const char *at) {
 /* ---- the functions whose names have changed ---- */
 
 /* The names are spelled as in a signature, in which no part is longer. */
-enum { PART_MAX = 80 };
+constexpr int PART_MAX = 80;
 static struct renaming {
     char former[PART_MAX + 1], present[PART_MAX + 1];
 } *renamings;
@@ -154,7 +154,8 @@ static void add_new_libraries(void) {
 
 /* Returns the length at which the name is cut, if it starts there in the signature. */
 static int room_for_name(const char *signature, const char *name) {
-    enum { CALL_MAX = 63, PROBE_KIND_MAX = 63 };
+    static constexpr int CALL_MAX = 63;
+    static constexpr int PROBE_KIND_MAX = 63;
     if (name > signature + signature_base_length(signature)) return CALL_MAX;
     const char *part = (const char *)memrchr(signature, '/', (size_t)(name - signature)) + 1;
     const bool is_probe = starts_with(signature, message_signature(MESSAGE_PROBE_PANICKED).text);

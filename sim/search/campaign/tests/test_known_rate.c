@@ -22,7 +22,9 @@ Test(known_rate, equals_the_exact_sums) {
     cr_expect_gt(probability(500000000, 1000000000, 500000001, 1000000000), 0.49);
 }
 
-enum { ENTRIES = 20, RATE_SEEDS = 600, SEEDS = 300 };
+constexpr int ENTRIES = 20;
+constexpr int RATE_SEEDS = 600;
+constexpr int SEEDS = 300;
 
 static void fill_binomial(double *weights, int count, double share) {
     weights[0] = 1;

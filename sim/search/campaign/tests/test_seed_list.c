@@ -17,7 +17,7 @@ static void expect_seeds(const struct seed_list *list, const uint64_t *seeds, ui
 
 /* Goal: any sequence survives being added, sliced, printed and parsed, also with repeated seeds. */
 Test(seed_list, keeps_any_sequence) {
-    enum { COUNT = 40 };
+    constexpr int COUNT = 40;
     for (uint64_t state = 1; state <= 200; state++) {
         uint64_t seeds[COUNT], bits = state * 0x9e3779b97f4a7c15;
         struct seed_list list = {0}, parsed;

@@ -7,7 +7,9 @@
 
 #include "node/catalog/nodes.h"
 
-enum { TASKS = 8, WORKERS = 3, ENDLESS = 5 };
+constexpr int TASKS = 8;
+constexpr int WORKERS = 3;
+constexpr int ENDLESS = 5;
 
 struct task {
     uint32_t number, earlier; /* `earlier` counts the tasks that its process has run before it. */

@@ -3,15 +3,13 @@
 
 #include <criterion/criterion.h>
 
-enum {
-    COUNT = 20 * 1000,
-    WORDS = (sizeof(struct state) + sizeof(struct state_node)) / sizeof(uint32_t)
-};
+constexpr int COUNT = 20 * 1000;
+constexpr int WORDS = (sizeof(struct state) + sizeof(struct state_node)) / sizeof(uint32_t);
 
 /* Each state arrives twice, 7 places apart, and so do those of the list before. Three states have each
  * hash. The shard groups run from the last to the first. */
 static void add_lists(uint32_t shard_groups) {
-    enum { APART = 7 };
+    constexpr int APART = 7;
     static uint32_t words[COUNT][1 + WORDS];
     static const uint32_t *items[2 * COUNT];
     struct state_set set;

@@ -7,7 +7,9 @@
 
 #include "base/os/thread_pool.h"
 
-enum { HELPERS = 3, KEY_COUNT = 20 * 1000, ROUND_KEYS = 500 };
+constexpr int HELPERS = 3;
+constexpr int KEY_COUNT = 20 * 1000;
+constexpr int ROUND_KEYS = 500;
 
 struct reading {
     struct u32_map map;
@@ -62,7 +64,7 @@ Test(u32_table, are_read_while_others_are_added, .timeout = 300) {
 /* Goal: keys that are looked up together get their own values. Method: so many keys that some have the
  * same hash, of which every second one is in the map. */
 Test(u32_table, are_found_together, .timeout = 300) {
-    enum { COUNT = 1 << 20 };
+    constexpr int COUNT = 1 << 20;
     static uint32_t keys[COUNT][2];
     struct u32_map map;
     uint32_t wrong = 0;

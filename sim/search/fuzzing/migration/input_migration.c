@@ -7,7 +7,7 @@
 #include "run/plan/profile.h"
 
 /* Each byte of the head chooses one field of the configuration; what is missing counts as 0. */
-enum { HEAD_VALUES = 8 };
+constexpr int HEAD_VALUES = 8;
 struct head_field {
     size_t offset; /* In struct cluster_config. */
     uint32_t values[HEAD_VALUES];
@@ -38,7 +38,7 @@ static const struct head_field head_fields[] = {
     {FIELD(check_quorum), {255, 0, 85, 240, 255, 255, 255, 0}},
     {FIELD(lease_us), {0, 120000, 60000, 130000, 0, 0, 0, 0}},
 };
-enum { FORMER_HEAD_SIZE = sizeof head_fields / sizeof head_fields[0] };
+constexpr int FORMER_HEAD_SIZE = sizeof head_fields / sizeof head_fields[0];
 
 static void apply_head(const uint8_t *bytes, size_t size, struct cluster_config *config) {
     for (size_t i = 0; i < FORMER_HEAD_SIZE; i++) {

@@ -87,7 +87,7 @@ Test(near, without_edits_it_is_the_run_of_the_start) {
 }
 
 Test(near, edited_runs_are_legal_and_replay) {
-    enum { RUNS = 600 };
+    constexpr int RUNS = 600;
     const char *const starts[] = {
         MANUAL,
         TIMED,

@@ -4,7 +4,7 @@
 #include "node/catalog/nodes.h"
 #include "search/fuzzing/input.h"
 
-enum { SEEDS = 4000 };
+constexpr int SEEDS = 4000;
 
 static const struct host_impl host = {
     .capabilities = HOST_OPTIONS,

@@ -17,7 +17,7 @@ static uint32_t count_sequences(void) {
 }
 
 Test(search, reused_plans_get_half_of_the_steps_and_have_more_sequences) {
-    enum { RUNS = 600 };
+    constexpr int RUNS = 600;
     static uint64_t ancestors[RUNS];
     struct campaign campaign;
     struct simulator s;

@@ -89,7 +89,7 @@ bool shrink_grow(struct shrinker *k);
 /* Counts, for each statement, the nodes whose overdue timers have fired in it. */
 size_t shrink_count_overdue(const struct played *played, size_t count);
 /* Passes whose cost grows faster than the scenario wait until it is short. */
-enum { SHRINK_SHORT_MAX = 64 };
+constexpr int SHRINK_SHORT_MAX = 64;
 static inline bool shrink_is_long(const struct shrinker *k) {
     return k->scenario.statement_count > SHRINK_SHORT_MAX;
 }

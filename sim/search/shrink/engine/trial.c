@@ -13,7 +13,7 @@
 #include "node/catalog/node_facts.h"
 #include "search/campaign/crash_trap.h"
 
-enum { HANG_SECONDS = 5 };
+constexpr int HANG_SECONDS = 5;
 
 struct trial_search {
     struct trials *trials;
@@ -25,7 +25,8 @@ struct trial_search {
 
 void trials_count(struct trials *t, struct budget *budget, uint64_t steps) {
     /* Starting and stopping a cluster takes about as long as so many steps. */
-    enum { START_STEPS = 40, SLOW_START_STEPS = 600 };
+    constexpr int START_STEPS = 40;
+    static constexpr int SLOW_START_STEPS = 600;
     const struct node_impl *impl = t->simulator->cluster->impl;
     t->steps += steps;
     steps += node_facts(impl)->starts_slowly && node_facts(impl)->start_steps == 0
@@ -38,7 +39,8 @@ void trials_count(struct trials *t, struct budget *budget, uint64_t steps) {
 
 /* A worker that has died must be replaced. */
 static void count_trial(struct trials *t, struct budget *budget, const struct trial *trial) {
-    enum { DEATH_US = 3000, HANG_US = 3000000 };
+    constexpr int DEATH_US = 3000;
+    constexpr int HANG_US = 3000000;
     int signal_number = trial->failure.signal_number;
     if (signal_number == SIGVTALRM) budget->spent += HANG_US;
     else if (signal_number != 0 && t->worker_count > 0) budget->spent += DEATH_US;
@@ -48,8 +50,8 @@ static void count_trial(struct trials *t, struct budget *budget, const struct tr
 bool trials_are_over(const struct trials *t, struct budget budget) {
     if (t->is_ending) return false;
     if (t->has_given_up) return true;
-    return (budget.limit > 0 && budget.spent >= budget.limit) || (t->stops != nullptr && *t->stops) ||
-           (t->until > 0 && clock_seconds() > t->until);
+    return (budget.limit > 0 && budget.spent >= budget.limit) ||
+           (t->stops != nullptr && *t->stops) || (t->until > 0 && clock_seconds() > t->until);
 }
 
 /* ---- rejected candidates ---- */
@@ -100,8 +102,8 @@ static void execute(void *context) {
 }
 
 static void record_death(struct trial *t, int signal_number, const struct crash *crash) {
-    t->failure =
-        signature_of_death(signal_number, crash, &t->place, t->passes_warning ? &t->warning : nullptr);
+    t->failure = signature_of_death(signal_number, crash, &t->place,
+                                    t->passes_warning ? &t->warning : nullptr);
     t->events = t->steps = t->place.step;
 }
 
@@ -164,7 +166,8 @@ static bool is_over(void *context) {
 /* A candidate that runs much longer than the best one has usually fallen into a storm of messages.
  * The slack lets a short scenario trade its statements for an election or a `settle`. */
 static uint64_t events_max_of(const struct trial_series *s) {
-    enum { FACTOR = 2, SLACK = 1000 };
+    constexpr int FACTOR = 2;
+    constexpr int SLACK = 1000;
     return s->events == 0 ? UINT64_MAX : FACTOR * s->events + SLACK;
 }
 
@@ -225,9 +228,11 @@ static void search_here(struct trial_search *s, size_t trial_size) {
 
 static void search_in_workers(struct trial_search *s, size_t trial_size) {
     /* A search rarely rejects more candidates in a row. */
-    enum { WORKERS_MAX = 16, TRIALS_PER_WORKER = 3 };
+    constexpr int WORKERS_MAX = 16;
+    constexpr int TRIALS_PER_WORKER = 3;
     /* The heartbeat of a run comes every 1,024 events, and a loaded machine is many times slower. */
-    enum { US_PER_SECOND = 1000000, SILENT_EVENTS = 100 * 1024 };
+    constexpr int US_PER_SECOND = 1000000;
+    constexpr int SILENT_EVENTS = 100 * 1024;
     struct trials *t = s->trials;
     const uint32_t workers = t->worker_count < WORKERS_MAX ? t->worker_count : WORKERS_MAX;
     const uint32_t silent_us =

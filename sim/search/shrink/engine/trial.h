@@ -52,7 +52,7 @@ struct trial_series {
     bool (*accept)(void *context, const struct trial *trial);
 };
 
-enum { TRIAL_REJECTED_MAX = 1 << 15 };
+constexpr int TRIAL_REJECTED_MAX = 1 << 15;
 
 /* All zeros but for the simulator means: in this process, and without a limit. */
 struct trials {

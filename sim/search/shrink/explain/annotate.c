@@ -79,7 +79,7 @@ static void rename_nodes(struct shrinker *k) {
 /* ---- names of operations ---- */
 
 /* The names that recorded operations have got. */
-enum { NAMES_MAX = 100 };
+constexpr int NAMES_MAX = 100;
 struct names {
     uint32_t count;
     text_id recorded[NAMES_MAX], given[NAMES_MAX];
@@ -218,7 +218,7 @@ static void add_blank(struct scenario *s, size_t position) {
 
 /* Comments of one line each, with as many words as fit. */
 static void add_comment(struct scenario *s, size_t position, const char *words) {
-    enum { WIDTH = 96 };
+    constexpr int WIDTH = 96;
     while (*words != 0) {
         size_t length = strlen(words);
         if (length > WIDTH)
@@ -273,7 +273,7 @@ static void explain_recorded_names(struct scenario *s, size_t position) {
 
 /* The times of the finding and of its trace differ from the written ones if the player scales them. */
 static void explain_scaled_times(struct shrinker *k, size_t position) {
-    enum { SECOND_US = 1000 * 1000 };
+    constexpr int SECOND_US = 1000 * 1000;
     struct scenario *s = &k->scenario;
     const uint64_t second_us = player_us(&k->player, SECOND_US);
     bool has_time = false;

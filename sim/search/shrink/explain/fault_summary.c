@@ -112,7 +112,8 @@ void fault_summary_describe(uint32_t has, bool is_minimal, struct text *out) {
 
 void fault_summary_describe_removed(uint32_t has, uint32_t had, struct text *out) {
     /* A run may have had these settings without any call that they affect. */
-    enum { OF_SETTINGS = 1 << FAULT_RANGE_SYNC | 1 << FAULT_DIRECTORY_ORDER | 1 << FAULT_SPLIT };
+    constexpr int OF_SETTINGS =
+        1 << FAULT_RANGE_SYNC | 1 << FAULT_DIRECTORY_ORDER | 1 << FAULT_SPLIT;
     uint32_t removed = had & ~has & ~(uint32_t)OF_SETTINGS;
     if (removed == 0) return;
     text_add(out, "The original run also had: ");

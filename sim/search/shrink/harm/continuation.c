@@ -14,7 +14,8 @@
 #include "node/catalog/node_pair.h"
 #include "search/shrink/record/recording.h"
 
-enum { VARIANTS = 256, COMMANDS = 3 };
+constexpr int VARIANTS = 256;
+constexpr int COMMANDS = 3;
 
 struct continuation {
     node_id witness, rival;

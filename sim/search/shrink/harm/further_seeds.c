@@ -47,13 +47,14 @@ static uint64_t prepare_seed(void *context, size_t index, struct trial *trial) {
     const struct further_seeds *f = context;
     struct seed_trial *run = (struct seed_trial *)trial->data;
     draw(f, index, &run->config, &run->choices);
-    if (config_problem(&run->config) != nullptr || run->config.warm_up > f->config.warm_up) return 0;
+    if (config_problem(&run->config) != nullptr || run->config.warm_up > f->config.warm_up)
+        return 0;
     return hash_words(0, (uint64_t[]){index}, 1) | 1;
 }
 
 bool further_seeds_next(struct further_seeds *f, struct trials *t, const struct signature *wanted,
                         struct budget *budget, struct shrink_input *out, struct text *origin) {
-    enum { INDEX_END = 100000 }; /* An invalid seed takes no work. */
+    constexpr int INDEX_END = 100000; /* An invalid seed takes no work. */
     const struct trial_series series = {.wanted = wanted,
                                         .budget = budget,
                                         .data_size = sizeof(struct seed_trial),

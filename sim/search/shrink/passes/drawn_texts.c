@@ -8,7 +8,7 @@
 #include "search/campaign/crash_trap.h"
 
 /* The built-in machines have fewer than 1,000 commands each; the sample takes a few milliseconds. */
-enum { SAMPLE_COUNT = 16384 };
+constexpr int SAMPLE_COUNT = 16384;
 
 struct sample {
     struct machine_dice random_source; /* First, because roll() receives this member. */
@@ -22,7 +22,7 @@ struct sample {
 /* Half of the numbers are 0, 1 or 2, because the shrinker asks for simple texts, and a uniform
  * sample of a large range would not contain them. */
 static uint32_t roll(struct machine_dice *random_source, uint32_t bound) {
-    enum { SMALL = 3 };
+    constexpr int SMALL = 3;
     struct sample *s = (struct sample *)random_source;
     uint64_t words[] = {1};
     s->random = hash_words(s->random, words, 1);
@@ -48,7 +48,7 @@ static void take_sample(void *context) {
 }
 
 bool drawn_texts_include(const struct machine_impl *impl, bool is_query, const char *text) {
-    enum { SECONDS_MAX = 1 }; /* If draw() is slow or crashes, the sample is smaller. */
+    constexpr int SECONDS_MAX = 1; /* If draw() is slow or crashes, the sample is smaller. */
     static struct sample samples[2];
     struct sample *s = &samples[is_query];
     if (s->impl != impl) {

@@ -94,13 +94,13 @@ void drop_refused(struct shrinker *k) { shrink_search(k, without_refused, nullpt
 
 /* Where the tail begins, from back to front: at doubling distances, and after the last elections, since
  * a new leader knows little of what went before. */
-enum { CUTS_MAX = 32 };
+constexpr int CUTS_MAX = 32;
 struct cuts {
     size_t count, positions[CUTS_MAX];
 };
 
 static struct cuts find_cuts(const struct shrinker *k) {
-    enum { ELECTIONS_MAX = 4 };
+    constexpr int ELECTIONS_MAX = 4;
     const size_t end = k->scenario.statement_count;
     struct cuts cuts = {0};
     for (size_t tail = 1, elections = 0; tail <= end / 2 && cuts.count < CUTS_MAX; tail++) {
@@ -137,7 +137,7 @@ void drop_beginning(struct shrinker *k) {
 /* ---- the end ---- */
 
 static size_t with_beginning(struct shrinker *k, const void *context, size_t doublings) {
-    enum { ACTIONS_MIN = 16 };
+    constexpr int ACTIONS_MIN = 16;
     (void)context;
     const struct scenario *s = &k->scenario;
     const size_t actions_max = (size_t)ACTIONS_MIN << doublings;
@@ -150,7 +150,7 @@ static size_t with_beginning(struct shrinker *k, const void *context, size_t dou
 }
 
 void drop_end(struct shrinker *k) {
-    enum { DOUBLINGS_MAX = 16 };
+    constexpr int DOUBLINGS_MAX = 16;
     shrink_search(k, with_beginning, nullptr, 0, DOUBLINGS_MAX);
 }
 
@@ -192,7 +192,7 @@ static size_t replace_span(struct shrinker *k, size_t first, size_t end,
 
 /* The time of a few statements is short, and later ones may depend on their exact times. */
 static size_t remove_span(struct shrinker *k, size_t first, size_t end) {
-    enum { CLOSED_MIN = 4 };
+    constexpr int CLOSED_MIN = 4;
     size_t count = replace_span(k, first, end, k->scenario.statements, 0);
     if (shrink_has_own_timers(k) && end - first >= CLOSED_MIN)
         outline_close_time(k, count, first, end);
@@ -210,7 +210,7 @@ enum {
 };
 
 static size_t edit_span(struct shrinker *k, size_t first, size_t end, size_t way) {
-    enum { OUTLINED_MIN = 16 }; /* A shorter span rarely has anything that lasts. */
+    constexpr int OUTLINED_MIN = 16; /* A shorter span rarely has anything that lasts. */
     const struct scenario *s = &k->scenario;
     bool is_outlined = shrink_has_own_timers(k) && shrink_is_long(k) && end - first >= OUTLINED_MIN;
     /* The first and the last span would otherwise never go. Settings are removed one by one. */

@@ -67,7 +67,7 @@ static bool add_to_load(struct outline *o, size_t i) {
 
 /* Fewer commands may only serve to reach `compact-after`, which a statement `snapshot` shows better. */
 static bool has_load(const struct shrinker *k, size_t first, size_t end) {
-    enum { COMMANDS_MIN = 600 };
+    constexpr int COMMANDS_MIN = 600;
     size_t commands = 0;
     for (size_t i = first; i < end; i++) commands += is_load(k, i);
     return commands >= COMMANDS_MIN;

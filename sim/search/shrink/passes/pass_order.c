@@ -9,7 +9,7 @@
 
 /* The measure of progress: mainly the number of statements, and then their optional arguments. */
 static size_t weigh(const struct scenario *s) {
-    enum { STATEMENT = 100 };
+    constexpr int STATEMENT = 100;
     size_t weight = 0;
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *statement = &s->statements[i];
@@ -31,7 +31,7 @@ static void simplify_hosted(struct shrinker *k) {
 /* Each candidate that still stalls costs many events, however short it is, so the passes that take
  * large steps must come before those that remove one statement at a time. */
 static bool is_costly_stall(const struct shrinker *k) {
-    enum { EVENTS_MIN = 1000 };
+    constexpr int EVENTS_MIN = 1000;
     return k->liveness_events >= EVENTS_MIN;
 }
 
@@ -110,7 +110,7 @@ static void repeat_passes(struct shrinker *k) {
 }
 
 void shrink_run(struct shrinker *k) {
-    enum { COARSE_PARTS_MAX = 12 };
+    constexpr int COARSE_PARTS_MAX = 12;
     simplify_machine(k);
     drop_pile_up(k);
     take_shortcuts(k);

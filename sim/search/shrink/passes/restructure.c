@@ -123,7 +123,7 @@ static size_t with_plain_beginning(struct shrinker *k, const void *context, size
 
 /* ---- one statement for several ---- */
 
-enum { REPLACED_MAX = 6 };
+constexpr int REPLACED_MAX = 6;
 
 /* A node that lags replaces the deliveries to the others, or the faults that keep it away. A crash replaces the
  * partition or the transfer that deposes a leader, and so does another node's election. */

@@ -140,7 +140,7 @@ static text_id round_value(struct scenario *s, const struct statement *line) {
 /* A campaign draws the count of `undo` without knowing the operations of the call, so it often wraps
  * around. */
 static void lower_undo(struct shrinker *k, size_t i) {
-    enum { TRIALS_MAX = 64 };
+    constexpr int TRIALS_MAX = 64;
     const struct statement s = k->scenario.statements[i];
     if (s.form != FORM_STORE_KILL && s.form != FORM_STORE_POWER_LOSS) return;
     for (uint64_t undone = 0; undone < s.count && undone < TRIALS_MAX; undone++) {
@@ -190,7 +190,7 @@ static bool try_rate(struct shrinker *k, size_t i, uint64_t rate) {
 }
 
 void simplify_numbers(struct shrinker *k) {
-    enum { USUAL_RATE = 100 };
+    constexpr int USUAL_RATE = 100;
     for (size_t i = 0; i < k->scenario.statement_count; i++) lower_undo(k, i);
     for (size_t i = 0; i < k->scenario.statement_count; i++) lower_load(k, i);
     for (size_t i = 0; i < k->scenario.statement_count; i++) {

@@ -9,7 +9,9 @@
 #include "drawn_texts.h"
 #include "node/catalog/node_pair.h"
 
-enum { WORDS_MAX = 64, WORD_SIZE = 32, COMMANDS_MAX = 100 };
+constexpr int WORDS_MAX = 64;
+constexpr int WORD_SIZE = 32;
+constexpr int COMMANDS_MAX = 100;
 
 /* ---- names ---- */
 

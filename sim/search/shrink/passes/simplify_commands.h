@@ -6,7 +6,7 @@
 #include "node/machine/request.h"
 #include "search/shrink/engine/shrinker.h"
 
-enum { COMMAND_NAME_SIZE = REQUEST_NOTATION_SIZE + 16 };
+constexpr int COMMAND_NAME_SIZE = REQUEST_NOTATION_SIZE + 16;
 /* Writes the text of a recorded command, such as c3.6, in quotes. A numeric suffix distinguishes it
  * from the names in `taken`. Returns false if `recorded` names no recorded command. */
 bool simplify_commands_name(struct shrinker *k, text_id recorded, const text_id *taken,

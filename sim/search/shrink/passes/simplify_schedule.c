@@ -57,7 +57,8 @@ static bool is_passive(const struct statement *s) {
 }
 
 /* Each statement has two candidates for each length of a span: the longest, half of it, and so on. */
-enum { MERGED_LENGTHS = 20, MERGED_WAYS = 2 * MERGED_LENGTHS };
+constexpr int MERGED_LENGTHS = 20;
+constexpr int MERGED_WAYS = 2 * MERGED_LENGTHS;
 
 /* The indexes go through the first statements from back to front, beginning before `*position`. */
 static size_t merge_deliveries(struct shrinker *k, const void *position, size_t index) {

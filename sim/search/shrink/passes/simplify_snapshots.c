@@ -53,7 +53,7 @@ static size_t with_snapshots(struct shrinker *k, const void *context, size_t ind
 }
 
 void simplify_snapshots(struct shrinker *k) {
-    enum { CANDIDATES = 8 };
+    constexpr int CANDIDATES = 8;
     lower_compact_after(k);
     shrink_search(k, with_snapshots, nullptr, 0, CANDIDATES);
 }

@@ -73,7 +73,7 @@ static void halve_timers(struct shrinker *k, size_t first, size_t end, size_t si
 
 /* A long scenario gets only a few attempts, because removing spans is faster there. */
 void simplify_timers(struct shrinker *k) {
-    enum { LONG_PARTS_MAX = 4 };
+    constexpr int LONG_PARTS_MAX = 4;
     const size_t count = k->scenario.statement_count;
     halve_timers(k, 0, count, shrink_is_long(k) ? count / LONG_PARTS_MAX : 1);
 }
@@ -90,12 +90,13 @@ struct overdue {
 
 /* The places for the timer, relative to the statement in which it has fired. */
 static const int offsets[] = {0, 1, -1, -2, -3};
-enum { OFFSETS = sizeof offsets / sizeof offsets[0] };
+constexpr int OFFSETS = sizeof offsets / sizeof offsets[0];
 /* The first two need no time at all. The last keeps the times, and so changes the least. */
 static const enum form timer_forms[] = {FORM_TIMEOUT, FORM_HEARTBEAT, FORM_TIMER};
-enum { TIMER_FORMS = sizeof timer_forms / sizeof timer_forms[0] };
+constexpr int TIMER_FORMS = sizeof timer_forms / sizeof timer_forms[0];
 /* A stall has counted the locks of the timer, too, so each way is also tried with one lock less. */
-enum { PLAIN_WAYS = OFFSETS * TIMER_FORMS, TIMER_WAYS = 2 * PLAIN_WAYS };
+constexpr int PLAIN_WAYS = OFFSETS * TIMER_FORMS;
+constexpr int TIMER_WAYS = 2 * PLAIN_WAYS;
 
 /* REQUIRES: the last statement of the scenario is that of shrink_grow(). */
 static size_t with_timer(struct shrinker *k, const void *context, size_t index) {
@@ -143,7 +144,7 @@ static bool state_first_timer(struct shrinker *k) {
 }
 
 bool simplify_has_few_overdue(const struct shrinker *k) {
-    enum { FEW = 6 };
+    constexpr int FEW = 6;
     return count_overdue(k) <= FEW;
 }
 
@@ -171,7 +172,9 @@ enum { KEEP_NONE, KEEP_LAST, KEEP_WAYS };
 
 /* The indexes go through the ends of the runs from back to front, beginning at `*position`. */
 static size_t without_run(struct shrinker *k, const void *position, size_t index) {
-    enum { RUN_MIN = 8, PARTS_MAX = 32 }; /* A smaller gain is not worth a replay. */
+    /* A smaller gain is not worth a replay. */
+    constexpr int RUN_MIN = 8;
+    constexpr int PARTS_MAX = 32;
     const struct scenario *s = &k->scenario;
     size_t end = *(const size_t *)position - index / KEEP_WAYS, first = end;
     if (end < s->statement_count && is_timer(&s->statements[end])) return 0;

@@ -3,7 +3,7 @@
 
 static bool depends_on_seed(struct trials *t, struct budget *budget, const struct scenario *s,
                             const struct signature *failure) {
-    enum { SEEDS = 4 };
+    constexpr int SEEDS = 4;
     for (uint64_t i = 1; i <= SEEDS; i++) {
         const struct signature varied = recording_try_seed(t->simulator, s, setup_seed(s) + i);
         trials_count(t, budget, t->simulator->cluster->steps);

@@ -13,7 +13,7 @@
 #include "run/scenario/variation.h"
 #include "search/campaign/crash_trap.h"
 
-enum { SECONDS_MAX = 60 };
+constexpr int SECONDS_MAX = 60;
 
 /* The run to record: either a configuration with its choices, or a scenario. */
 struct recorded {
@@ -115,7 +115,8 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     c->observer = &traffic.observer;
     int signal_number = crash_trap_play(r->simulator, run, r, SECONDS_MAX, &crash);
     c->observer = nullptr;
-    const struct violation *v = r->scenario != nullptr ? &r->played.violation : &r->result.violation;
+    const struct violation *v =
+        r->scenario != nullptr ? &r->played.violation : &r->result.violation;
     out->failure = signature_of(r->simulator, v, signal_number, &crash);
     out->loses_failure = false;
     out->config = *config;
@@ -198,7 +199,8 @@ static void vary_wall_jumps(struct recording *recording) {
 /* The liveness phase of the recording draws other times, with one seed after the other. A hosted node
  * may take seconds for each, so its events are limited, too. Returns true if a seed has the failure. */
 static bool find_seed(struct simulator *s, struct recording *recording) {
-    enum { SEEDS_MAX = 8, HOSTED_EVENTS_MAX = 300000 };
+    constexpr int SEEDS_MAX = 8;
+    constexpr int HOSTED_EVENTS_MAX = 300000;
     uint64_t events = 0;
     struct scenario *scenario = &recording->scenario;
     struct statement seed = {.form = FORM_SEED, .seed = setup_seed(scenario)};
@@ -232,7 +234,7 @@ static void record_again(struct recorded *r, const char *title, const struct clu
  * node that it would otherwise believe. A scenario does the same only for a crash within the step. */
 static void record(struct recorded *r, const char *title, const struct cluster_config *config,
                    struct recording *out) {
-    enum { DEEP_STATEMENTS = 5000 };
+    constexpr int DEEP_STATEMENTS = 5000;
     if (r->choices != nullptr) r->first_choices = *r->choices;
     record_once(r, title, config, ENDING_PLAIN, out);
     /* The replay of a hang would take another minute. */

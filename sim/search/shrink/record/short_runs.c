@@ -7,7 +7,7 @@
 /* Few steps rarely fill a log or a batch, so every other run has smaller limits. */
 void short_runs_draw(const struct short_runs *runs, struct short_run run,
                      struct cluster_config *config, struct choices *choices) {
-    enum { SOON_COMPACT_AFTER = 2 };
+    constexpr int SOON_COMPACT_AFTER = 2;
     *config = *runs->config;
     config->steps = run.steps;
     config->warm_up = 0;
@@ -47,7 +47,7 @@ const struct violation *seed_trial_run(struct simulator *s, void *data) {
  * same seed would begin with the same steps. */
 static struct short_run search_seeds(struct short_runs *runs, struct trials *t, uint32_t steps,
                                      uint64_t limit) {
-    enum { SEED_END = 100000 }; /* A seed whose settings are invalid takes no work. */
+    constexpr int SEED_END = 100000; /* A seed whose settings are invalid takes no work. */
     struct short_search search = {runs, steps};
     struct budget budget = {runs->budget.spent, limit};
     const struct trial_series series = {.wanted = runs->failure,
@@ -66,7 +66,7 @@ static struct short_run search_seeds(struct short_runs *runs, struct trials *t, 
 
 struct short_run short_runs_next(struct short_runs *runs, struct trials *t) {
     static const uint32_t lengths[] = {250, 500, 1000};
-    enum { LENGTH_COUNT = sizeof lengths / sizeof lengths[0] };
+    constexpr int LENGTH_COUNT = sizeof lengths / sizeof lengths[0];
     const uint32_t steps_max = runs->config->steps;
     struct short_run found = {0};
     for (uint32_t i = 0; i < LENGTH_COUNT && found.steps == 0; i++) {

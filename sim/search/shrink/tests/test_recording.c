@@ -86,7 +86,7 @@ static uint64_t hash_events(const struct scenario *s) {
 }
 
 Test(recording, keeps_the_time_and_order_of_events_in_mode_timed, .fini = end) {
-    enum { SEEDS = 65 };
+    constexpr int SEEDS = 65;
     cr_assert(simulator_new(&simulator, node_find("hosted:RD01"), 0));
     const struct profile_request request = {.profile = PROFILE_MIXED,
                                             .nodes_min = 1,

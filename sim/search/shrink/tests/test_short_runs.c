@@ -66,7 +66,8 @@ Test(short_runs, each_is_another_run_with_the_failure, .fini = end) {
 }
 
 Test(short_runs, the_search_has_a_budget_of_its_own, .fini = end) {
-    enum { WORK = 20000, RUN_WORK_MAX = 5000 };
+    constexpr int WORK = 20000;
+    constexpr int RUN_WORK_MAX = 5000;
     struct short_runs runs = begin_runs(WORK);
     strcpy(failure.name, "none/of-these");
     cr_expect_eq(short_runs_next(&runs, &trials).steps, 0);

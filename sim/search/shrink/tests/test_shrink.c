@@ -111,7 +111,7 @@ static size_t shrink_with_strategy(const struct allowance *b, int strategy) {
 
 /* Goal: what a person reads is short, found soon, and true. */
 Test(shrink, budgets) {
-    enum { STRATEGIES = 4 };
+    constexpr int STRATEGIES = 4;
     for (size_t i = 0; i < sizeof budgets / sizeof budgets[0]; i++) {
         const struct allowance *b = &budgets[i];
         size_t least = SIZE_MAX;
@@ -197,7 +197,7 @@ static struct node_impl faulty_node(void (*step)(void *, const struct node_event
 /* A follower with one or two entries is mute, so that its leader cannot commit. A candidate with
  * more entries is mute, too, so that nobody can win an election. */
 static void step_mute(void *node, const struct node_event *event, struct node_effects *out) {
-    enum { MANY = 3 };
+    constexpr int MANY = 3;
     struct node_view v;
     raft->step(node, event, out);
     raft->view(node, &v);
@@ -236,7 +236,9 @@ static struct signature progress_failure(const char *name, uint32_t waits, const
 
 /* Goal: a shrunk stall may wait for fewer kinds of things than the original, but for no other kind. */
 Test(shrink, stall_is_not_exchanged) {
-    enum { COMMIT = 1, ENTRIES = 2, RESTART = 4 };
+    constexpr int COMMIT = 1;
+    constexpr int ENTRIES = 2;
+    constexpr int RESTART = 4;
     struct signature run = progress_failure("stall", COMMIT | ENTRIES, "n2 is behind"),
                      less = progress_failure("stall", ENTRIES, "n1 is behind"),
                      other = progress_failure("stall", ENTRIES | RESTART, "n1 is behind");
@@ -256,7 +258,8 @@ Test(shrink, slow_leader_is_no_stall) {
 /* Goal: a stall that depends on the timers at the end of the faults can be shrunk. Method: many
  * stalls, of which some reach their goals if their liveness phase is played with other timers. */
 Test(shrink, stall_that_needs_its_timers) {
-    enum { STALLS = 8, SEEDS_MAX = 20000 };
+    constexpr int STALLS = 8;
+    constexpr int SEEDS_MAX = 20000;
     static struct shrinker k;
     struct profile_request request = {.profile = PROFILE_SWARM,
                                       .nodes_min = 3,
@@ -311,7 +314,7 @@ Test(shrink, plain_numbers_and_a_plain_liveness_phase) {
 
 /* After a second, a proposal leads to more packets than there can be. */
 static void step_late(void *node, const struct node_event *event, struct node_effects *out) {
-    enum { SECOND_US = 1000000 };
+    constexpr int SECOND_US = 1000000;
     raft->step(node, event, out);
     if (event->type == NODE_PROPOSE && event->now_us > SECOND_US) out->packet_count = UINT32_MAX;
 }
@@ -423,7 +426,7 @@ Test(shrink, keeps_the_time_that_matters) {
 
 /* A leader with many entries dies when it is asked for one more. */
 static void step_deadly(void *node, const struct node_event *event, struct node_effects *out) {
-    enum { MANY = 5 };
+    constexpr int MANY = 5;
     struct node_view v;
     raft->view(node, &v);
     if (event->type == NODE_PROPOSE && v.role == NODE_LEADER && v.last >= MANY) raise(SIGSEGV);
@@ -455,7 +458,7 @@ Test(shrink, death_of_a_node) {
 static bool is_inside, ends_process;
 
 static void step_fatal(void *node, const struct node_event *event, struct node_effects *out) {
-    enum { MANY = 5 };
+    constexpr int MANY = 5;
     struct node_view v;
     if (is_inside) abort();
     is_inside = true;

@@ -20,7 +20,7 @@
 /* The core on host.h, with one idle tick after each start. It aborts when it installs a snapshot. The
  * mutant's own bug needs reads, which these scenarios lack. */
 static const struct host_impl *core;
-enum { TICK = 999 };
+constexpr int TICK = 999;
 
 static void *start(struct host *host, const struct host_config *config) {
     host->set_timer(host, TICK, 1000);
@@ -154,7 +154,8 @@ Test(hosted, a_snapshot_replaces_the_commands_that_fill_the_log, .fini = end) {
     begin_lagging("propose n1 \"x=", "\"\nsettle\n", (int)node_raft.log_max, "");
     shrink_run(&k);
     const char *text = text_of(k.scenario.statements, k.scenario.statement_count);
-    cr_expect(shrink_length(&k.scenario) <= 8 && strstr(text, "\nsnapshot n") != nullptr, "%s", text);
+    cr_expect(shrink_length(&k.scenario) <= 8 && strstr(text, "\nsnapshot n") != nullptr, "%s",
+              text);
 }
 
 /* Goal: each replay that still stalls is costly, so one replay removes the end of a long scenario, one
@@ -203,7 +204,9 @@ static struct shrink_result shrink_seed(const char *node, uint64_t seed, uint64_
 /* Goal: long recordings become readable within the default budget of a library in Go, and a
  * budget that is too small leaves a scenario that says so. */
 Test(hosted, long_runs_shrink_within_a_small_budget) {
-    enum { RUNS = 3, LONG = 500, BUDGET = 1200000 };
+    constexpr int RUNS = 3;
+    constexpr int LONG = 500;
+    constexpr int BUDGET = 1200000;
     for (uint64_t seed = 1, runs = 0; runs < RUNS; seed++) {
         cr_assert_lt(seed, 500);
         struct shrink_result r = shrink_seed("hosted:R01", seed, 1);
@@ -220,7 +223,8 @@ Test(hosted, long_runs_shrink_within_a_small_budget) {
 
 /* Goal: a short scenario gets no further search once the budget is used up. Method: shrinks a result again. */
 Test(hosted, a_spent_budget_allows_no_restructuring) {
-    enum { BUDGET = 1200000, REPLAYS_MAX = 20 };
+    constexpr int BUDGET = 1200000;
+    constexpr int REPLAYS_MAX = 20;
     static struct scenario_errors errors;
     struct scenario shrunk;
     struct shrink_result r = shrink_seed("hosted:R01", 1, BUDGET);

@@ -79,7 +79,7 @@ Test(shrink_timed, a_scenario_without_a_liveness_phase_keeps_its_short_end) {
 
 /* Every odd variant is thinned out, and a multiple of three also keeps its beginning. */
 Test(shrink_timed, thinning_removes_only_noise) {
-    enum { VARIANTS = 20 };
+    constexpr int VARIANTS = 20;
     int without_noise = 0;
     for (size_t i = 0; i < VARIANTS; i++) {
         begin("cluster 3\nat 1ms drop next n1 -> n2\nat 2ms isolate n3\n"

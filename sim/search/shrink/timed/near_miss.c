@@ -34,7 +34,7 @@ static size_t edit_omission(struct shrinker *k, const void *context, size_t inde
 }
 
 bool near_miss_correct(struct shrinker *k) {
-    enum { REACH_MAX = 32 }; /* So many statements hold the last few terms. */
+    constexpr int REACH_MAX = 32; /* So many statements hold the last few terms. */
     const size_t reach = k->failing_statement < REACH_MAX ? k->failing_statement : REACH_MAX;
     const size_t elections = reach * count_voters(k);
     return shrink_search(k, edit_candidate, nullptr, 0, elections) < elections ||

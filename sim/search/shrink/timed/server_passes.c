@@ -24,7 +24,8 @@ static size_t edit_end(struct shrinker *k, const void *context, size_t cut) {
 /* A lost write or a stuck node shows only in the final requests, long after its cause. These candidates repeat the
  * run exactly up to their cut. */
 static void remove_end(struct shrinker *k) {
-    enum { ROUNDS = 3, FIRST_PART = 8 };
+    constexpr int ROUNDS = 3;
+    constexpr int FIRST_PART = 8;
     size_t low = k->scenario.statement_count - shrink_length(&k->scenario),
            high = k->scenario.statement_count - 1;
     size_t step = (high - low) / FIRST_PART + 1;
@@ -72,7 +73,7 @@ enum statement_class {
     CLASS_KEPT
 };
 
-enum { MINOR_CLASSES = (1 << CLASS_READS) - 1 }; /* A failure seldom needs them. */
+constexpr int MINOR_CLASSES = (1 << CLASS_READS) - 1; /* A failure seldom needs them. */
 
 static enum statement_class class_of(const struct shrinker *k, size_t i) {
     static const char *const timing[] = {"election-timeout", "latency",    "sync-time",
@@ -113,7 +114,7 @@ static void remove_classes(struct shrinker *k, unsigned classes, size_t variants
 
 /* Noise is most of a recording, and no other pass gets far before it is gone. */
 static void remove_each_class(struct shrinker *k, size_t variants) {
-    enum { NOISE_FACTOR = 6 };
+    constexpr int NOISE_FACTOR = 6;
     remove_classes(k, MINOR_CLASSES, variants);
     if (shrink_is_long(k)) remove_classes(k, 1u << CLASS_NOISE, NOISE_FACTOR * variants);
     for (unsigned class = 0; class < CLASS_KEPT; class++) remove_classes(k, 1u << class, variants);
@@ -121,7 +122,7 @@ static void remove_each_class(struct shrinker *k, size_t variants) {
 
 /* ---- bursts and cuts ---- */
 
-enum { BURST_MAX = 8 };
+constexpr int BURST_MAX = 8;
 
 /* A server may send its entries in batches, so that only the removal of a whole batch keeps the failure. */
 static size_t edit_burst(struct shrinker *k, const void *position, size_t index) {
@@ -166,7 +167,7 @@ static void join_cuts(struct shrinker *k) {
 
 /* In this time, an election ends with almost any seed. */
 static uint64_t election_allowance_us(const struct shrinker *k) {
-    enum { TIMEOUTS = 6 };
+    constexpr int TIMEOUTS = 6;
     return (uint64_t)TIMEOUTS * k->simulator->cluster->config.election_us_min;
 }
 
@@ -236,7 +237,9 @@ static bool has_fixed_times(const struct scenario *s) {
 }
 
 void shrink_server_run(struct shrinker *k) {
-    enum { SERVER_VARIANTS_MAX = 4, SHORT_STATEMENTS = 10, LONG_STATEMENTS = 25 };
+    constexpr int SERVER_VARIANTS_MAX = 4;
+    constexpr int SHORT_STATEMENTS = 10;
+    constexpr int LONG_STATEMENTS = 25;
     for (size_t variants = 1; variants <= SERVER_VARIANTS_MAX && !shrink_is_over(k);) {
         const size_t before = shrink_length(&k->scenario);
         remove_unplayed(k);

@@ -230,7 +230,8 @@ static size_t find_start(const struct shrinker *k, enum form form, size_t skippe
 /* Of all before the start, only the faults that last remain. A backlog of writes may take the place of the rest. */
 static void open_at(struct shrinker *k, struct statement *opening, struct statement *start,
                     bool has_backlog) {
-    enum { SETUP_TIMEOUTS = 5 }; /* A setup phase ends a little sooner after the first write. */
+    constexpr int SETUP_TIMEOUTS =
+        5; /* A setup phase ends a little sooner after the first write. */
     const struct cluster_config *config = &k->simulator->cluster->config;
     const bool has_setup = k->played[opening - k->candidate].is_in_setup;
     for (struct statement *s = opening + OPENING_LENGTH; s < start; s++) {
@@ -291,7 +292,8 @@ static size_t edit_variant(struct shrinker *k, const void *has_bursts, size_t in
                   {FORM_ELECT, 2}, {FORM_ELECT, 1}, {FORM_TIMEOUT, 1},
                   {FORM_ELECT, 3}, {FORM_ELECT, 0}, {FORM_ELECT, 6}};
     static const uint8_t half_heartbeats[] = {4, 8, 1, 2, 40};
-    enum { STARTS = sizeof starts / sizeof starts[0], DROPPED_ONE_IN = 6 };
+    constexpr int STARTS = sizeof starts / sizeof starts[0];
+    constexpr int DROPPED_ONE_IN = 6;
     const uint64_t heartbeat_us = k->simulator->cluster->config.heartbeat_us;
     const size_t round = index / STARTS,
                  start = find_start(k, starts[index % STARTS].form, starts[index % STARTS].skipped);

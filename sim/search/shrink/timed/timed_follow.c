@@ -38,7 +38,7 @@ static void follow_message(struct player *p, struct statement *next) {
 }
 
 void timed_follow(struct player *p, struct statement *next) {
-    enum { WAITS_MAX = 50 }; /* Each lasts a fifth of an election timeout. */
+    constexpr int WAITS_MAX = 50; /* Each lasts a fifth of an election timeout. */
     const struct cluster *c = p->simulator->cluster;
     const struct statement *end = p->scenario->statements + p->scenario->statement_count;
     if (next->clause == CLAUSE_AFTER && next->cause.source != 0 && !p->has_ended)

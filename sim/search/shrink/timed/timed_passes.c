@@ -71,7 +71,7 @@ static void skip_span(struct shrinker *k, size_t first, size_t end) {
     timed_skip(k, first, span_us - span_us % config_of(k)->heartbeat_us, all[end].clause_us);
 }
 
-enum { TAIL_HALVINGS = 4 };
+constexpr int TAIL_HALVINGS = 4;
 
 /* The shortest tail comes first. The first leader takes the part of the one that leads at its start. */
 static size_t edit_tail(struct shrinker *k, const void *context, size_t index) {
@@ -105,7 +105,7 @@ bool timed_is_noise(const struct shrinker *k, const struct statement *s) {
 
 /* Noise can keep a run from its failure. So the variants lack most kinds of it, and the stalls at most places. */
 static void thin_out(struct shrinker *k, size_t variant) {
-    enum { KEPT_ONE_IN = 3 };
+    constexpr int KEPT_ONE_IN = 3;
     for (struct statement *s = k->candidate; s < k->candidate + k->scenario.statement_count; s++) {
         if (!timed_is_noise(k, s)) continue;
         uint64_t random =
@@ -117,7 +117,7 @@ static void thin_out(struct shrinker *k, size_t variant) {
 /* The later the faults, the likelier they meet another leader than in the recording. So most variants begin later,
  * with any node in the part of the first leader. */
 static size_t edit_at_random(struct shrinker *k, const void *context, size_t variant) {
-    enum { WHOLE_ONE_IN = 3 };
+    constexpr int WHOLE_ONE_IN = 3;
     const struct fault_phase *f = context;
     uint64_t random = variant;
     shrink_copy(k);
@@ -138,7 +138,7 @@ bool shrink_timed_reproduce(struct shrinker *k, size_t first, size_t end) {
 }
 
 static bool is_noisy(const struct shrinker *k) {
-    enum { NOISE_MAX = 100 };
+    constexpr int NOISE_MAX = 100;
     size_t count = 0;
     for (size_t i = 0; i < k->scenario.statement_count; i++)
         count += timed_is_noise(k, &k->scenario.statements[i]);
@@ -151,7 +151,7 @@ static size_t edit_thinly(struct shrinker *k, const void *context, size_t index)
 
 /* A failure that needs the exact times of a long run hardly shrinks. A variant that also fails seldom needs them. */
 static void leave_exact_run(struct shrinker *k, size_t variants) {
-    enum { TRIES = 12 };
+    constexpr int TRIES = 12;
     while (is_noisy(k)) {
         const struct fault_phase f = find_fault_phase(k);
         const size_t before = k->scenario.statement_count;
@@ -213,7 +213,7 @@ static bool remove_everywhere(struct shrinker *k, struct omission r, size_t vari
 /* Goes from `end` to the front, in spans that grow with each success and shrink with each failure. The run before a
  * span stays exactly as it is, and what follows the span is already simple enough to survive another timing. */
 static void sweep(struct shrinker *k, enum selection selection, size_t end, size_t variants) {
-    enum { FIRST_PARTS = 4 };
+    constexpr int FIRST_PARTS = 4;
     struct omission r = {.selection = selection, .end = end};
     for (size_t size = end / FIRST_PARTS + 1; !shrink_is_over(k);) {
         size_t count = 0;
@@ -303,7 +303,7 @@ void timed_name_places(struct shrinker *k) {
 /* ---- the order of the passes ---- */
 
 static void remove_coarsely(struct shrinker *k, size_t variants) {
-    enum { PARTS_MAX = 8 };
+    constexpr int PARTS_MAX = 8;
     timed_remove_beginning(k, variants);
     remove_everywhere(k, (struct omission){.selection = OF_NOISE}, 2 * variants);
     leave_exact_run(k, variants);
@@ -328,7 +328,8 @@ static void remove_finely(struct shrinker *k, size_t variants) {
 
 /* Variants make each rejection more costly, so their number grows only while a scenario stays long. */
 void shrink_timed_run(struct shrinker *k) {
-    enum { TIMED_VARIANTS_MAX = 8, SHORT_STATEMENTS = 12 };
+    constexpr int TIMED_VARIANTS_MAX = 8;
+    constexpr int SHORT_STATEMENTS = 12;
     drop_maintenance(k);
     for (size_t variants = 2; variants <= TIMED_VARIANTS_MAX && !shrink_is_over(k);) {
         const size_t before = k->scenario.statement_count;

@@ -65,7 +65,7 @@ static void replace_node(struct statement *s, node_id id, node_id alias) {
     s->other &= ~node_bit(id);
 }
 
-enum { ROLE_NAMES_MAX = 4 };
+constexpr int ROLE_NAMES_MAX = 4;
 
 /* `follower` may stand for another node than before, so the candidates differ in their seeds. */
 static size_t edit_roles(struct shrinker *k, const void *context, size_t index) {
@@ -95,7 +95,7 @@ static size_t edit_roles(struct shrinker *k, const void *context, size_t index) 
 
 /* The idle statements at the end are room for the lines `let`. */
 void timed_use_roles(struct shrinker *k) {
-    enum { SEEDS = 3 };
+    constexpr int SEEDS = 3;
     if (node_set_count(all_nodes(k)) == 1) return;
     timed_join_nodes(k);
     k->options.follows_leaders = false;

@@ -93,7 +93,7 @@ static void add_commands(struct scenario *s, const struct cluster_config *config
 
 /* Each node is asked for the keys that were used last. */
 static void add_gets(struct scenario *s, const struct cluster_config *config, uint64_t at_us) {
-    enum { KEYS_MAX = 3 };
+    constexpr int KEYS_MAX = 3;
     uint32_t keys[KEYS_MAX], count = 0;
     for (size_t i = s->statement_count; i-- > 0 && count < KEYS_MAX;) {
         const struct statement *line = &s->statements[i];
@@ -138,7 +138,8 @@ bool timed_scenario_convert(struct simulator *simulator, const struct cluster_co
 static bool draws_nothing(const struct scenario *s) {
     const struct statement *cluster = scenario_find(s, FORM_CLUSTER);
     return shrink_is_timed(s) && cluster != nullptr && cluster->size == cluster->size_max &&
-           scenario_find(s, FORM_FAULTS) == nullptr && scenario_find(s, FORM_FAULTS_SWARM) == nullptr;
+           scenario_find(s, FORM_FAULTS) == nullptr &&
+           scenario_find(s, FORM_FAULTS_SWARM) == nullptr;
 }
 
 /* The passes need fixed times and nodes, and a last action that lets time pass. */

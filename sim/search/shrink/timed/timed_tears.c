@@ -5,7 +5,9 @@
 #include "timed_scenario.h"
 #include "timed_statement.h"
 
-enum { KINDS_MAX = 32, LEADER = 1, ELECTION_TIMEOUTS = 6 };
+constexpr int KINDS_MAX = 32;
+constexpr int LEADER = 1;
+constexpr int ELECTION_TIMEOUTS = 6;
 
 struct tear_kind {
     struct statement tear;

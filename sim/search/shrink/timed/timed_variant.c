@@ -35,7 +35,8 @@ static void pass_on_gaps(struct shrinker *k) {
 
 /* An outline has no fixed times. Some of its waits become shorter or longer instead. */
 static void vary_gap(struct statement *s, uint64_t *random, uint64_t heartbeat_us) {
-    enum { VARIED_ONE_IN = 2, DOUBLINGS = 4 };
+    constexpr int VARIED_ONE_IN = 2;
+    constexpr int DOUBLINGS = 4;
     if (s->clause != CLAUSE_AFTER || random_below(random, VARIED_ONE_IN) != 0) return;
     const uint32_t doublings = random_below(random, DOUBLINGS);
     s->clause_us = doublings == 0 ? 0 : heartbeat_us << doublings >> 1;
@@ -45,7 +46,10 @@ static void vary_gap(struct statement *s, uint64_t *random, uint64_t heartbeat_u
  * statements up to the next one with it. So does the first statement. Another seed may change the first leader, so
  * only some variants have one. */
 size_t timed_vary(struct shrinker *k, size_t first, size_t variant) {
-    enum { HALVINGS = 6, SEEDS = 1000, RESEEDED_ONE_IN = 4, VARIED_GAPS = 3 };
+    constexpr int HALVINGS = 6;
+    constexpr int SEEDS = 1000;
+    constexpr int RESEEDED_ONE_IN = 4;
+    constexpr int VARIED_GAPS = 3;
     if (variant != 0) timed_loosen(k, first);
     pass_on_gaps(k);
     const size_t count = shrink_close_gaps(k, k->scenario.statement_count);

@@ -162,7 +162,8 @@ Test(exactly_once, same_on_all_nodes) {
 
 /* ---- against the definition ---- */
 
-enum { NUMBERS = 200, STEPS = 150 };
+constexpr int NUMBERS = 200;
+constexpr int STEPS = 150;
 
 /* Executes the numbers one after the other. True if the check fires, which must be at the last
  * one. */

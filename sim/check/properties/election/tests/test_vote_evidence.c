@@ -6,7 +6,7 @@
 #include "cluster/world/command.h"
 #include "node/host/payload.h"
 
-enum { MS = 1000 };
+constexpr int MS = 1000;
 
 /* ---- elections ---- */
 

@@ -31,7 +31,8 @@ static void beat(struct world *w) {
 
 /* n1 leads term 1 with two entries, and n2 has acknowledged the first one. */
 static void run_heartbeats(struct world *w, uint32_t reason) {
-    enum { HEARTBEATS = 5 }; /* The first makes the entry due, and the next three may be late. */
+    constexpr int HEARTBEATS =
+        5; /* The first makes the entry due, and the next three may be late. */
     share(w, reason == LACKS_NOTHING || reason == ACKNOWLEDGEMENT_LOST ? 2 : 1);
     if (scripts[1].view.last == 1) replicates(w, nodes(1, 1), 2, 1);
     learns(w, 1, 2, reason == LACKS_NOTHING ? 2 : 1);

@@ -19,7 +19,9 @@ static void open_world_with_reads(void) {
 
 TestSuite(read, .init = open_world_with_reads, .fini = close_world);
 
-enum { LEASE_US = 800, ELECTION_US = 1000 }; /* The latter is that of world_reset(). */
+/* The election timeout is that of world_reset(). */
+constexpr int LEASE_US = 800;
+constexpr int ELECTION_US = 1000;
 #define READ command_of(1, 1)
 
 /* The next step of the node sends a packet, which stays in flight until it is delivered. */

@@ -369,7 +369,7 @@ static void pend(struct world *w) {
     saves_entry(w, 2, 3, 1);
     appends(w, 2, 4, 1);
 }
-enum { PENDING = 4 };
+constexpr int PENDING = 4;
 
 static void run_kept(struct world *w, uint32_t kept) {
     pend(w);
