@@ -33,6 +33,6 @@ void mermaid_begin(struct mermaid *m, FILE *out);
 void mermaid_write_event(void *context, const struct cluster *c, const struct report_event *event);
 /* Ends the diagram with the verdict, unless that is nullptr. False: the run is too long, and the text
  * is only its beginning. */
-bool mermaid_end(struct mermaid *m, const char *verdict);
+[[nodiscard]] bool mermaid_end(struct mermaid *m, const char *verdict);
 
 #endif

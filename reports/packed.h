@@ -13,7 +13,7 @@ struct packed {
 };
 
 /* False: there is no memory. */
-bool packed_begin(struct packed *p, FILE *out);
+[[nodiscard]] bool packed_begin(struct packed *p, FILE *out);
 void packed_add(struct packed *p, const void *bytes, size_t size);
 void packed_end(struct packed *p);
 

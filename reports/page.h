@@ -35,8 +35,8 @@ struct page_place {
 
 /* Writes the page of one run or more; the first one is shown first. `place` is nullptr if the page
  * stands alone. False: there is no memory; errors of the file are left to the caller. */
-bool page_write(FILE *out, const struct page_run *runs, size_t count,
-                const struct page_place *place);
+[[nodiscard]] bool page_write(FILE *out, const struct page_run *runs, size_t count,
+                              const struct page_place *place);
 
 /* Writes the template up to the mark, and returns what follows it. */
 const char *page_write_until(FILE *out, const char *template, const char *mark);

@@ -29,10 +29,10 @@ struct play {
 
 /* All fields are 0 before the first call. False: `answer` says what is wrong, and the play keeps
  * the run that it has. */
-bool play_open(struct play *p, const char *text, size_t size);
+[[nodiscard]] bool play_open(struct play *p, const char *text, size_t size);
 /* Records the run of a seed: "SEED PROFILE NODES NODE", such as "42 swarm 3..7 raft". Answers with
  * the request, the number of steps and the digest, as tests/digests/digests-256.golden has them. */
-bool play_open_seed(struct play *p, const char *request);
+[[nodiscard]] bool play_open_seed(struct play *p, const char *request);
 /* Answers the same without a recording. There is no run afterwards. */
 bool play_digest(struct play *p, const char *request);
 
@@ -40,7 +40,7 @@ bool play_digest(struct play *p, const char *request);
 void play_go(struct play *p, size_t place);
 /* Gives up what comes after the present place, and does what the line says. False: `answer` says
  * why that is not possible, and the run is as it was. */
-bool play_take(struct play *p, const char *line);
+[[nodiscard]] bool play_take(struct play *p, const char *line);
 
 /* These answer in JSON. */
 void play_lines(struct play *p);   /* All statements. */

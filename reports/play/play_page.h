@@ -11,6 +11,6 @@ extern const size_t play_engine_size;
 
 /* The page gets the mutants that the scenario names. False: there is no memory, or the module of a mutant is
  * unreadable, which is printed. Errors of the file are left to the caller. */
-bool play_page_write(FILE *out, const char *title, const char *scenario);
+[[nodiscard]] bool play_page_write(FILE *out, const char *title, const char *scenario);
 
 #endif

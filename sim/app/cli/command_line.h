@@ -5,6 +5,6 @@
 #include "command_table.h"
 
 /* Returns false if the command line is invalid, after one line on stderr that says why. */
-bool command_line_parse(struct options *o, int argc, char **argv);
+[[nodiscard]] bool command_line_parse(struct options *o, int argc, char **argv);
 
 #endif

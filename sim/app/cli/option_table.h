@@ -63,11 +63,11 @@ void option_list(FILE *out, const char *command, void (*print_heading)(FILE *, c
 /* Stores the default of each number and duration that the command takes. */
 void option_set_defaults(struct options *o, const char *command);
 /* Parses and stores the value, which a flag ignores. Returns false if it is invalid. */
-bool option_set(const struct option_row *row, struct options *o, const char *value);
+[[nodiscard]] bool option_set(const struct option_row *row, struct options *o, const char *value);
 
 /* Applies the options of repro_add_options() to the campaign, and overwrites `words`. It skips those that load a library,
  * because a data file must not run code and the library need not exist on this machine. Returns
  * false if a value is invalid. */
-bool option_read_repro(char *words, struct campaign *c);
+[[nodiscard]] bool option_read_repro(char *words, struct campaign *c);
 
 #endif

@@ -49,6 +49,6 @@ void junit_add_notices(struct junit *j, const struct verdict *verdict);
 /* A test case for a saved run, named by its path; `f` is nullptr if it passed. */
 void junit_add_replay(struct junit *j, const char *path, const struct finding *f, double seconds);
 /* Writes the file atomically, and frees the memory. */
-bool junit_end(struct junit *j, const char *path, struct store_error *error);
+[[nodiscard]] bool junit_end(struct junit *j, const char *path, struct store_error *error);
 
 #endif

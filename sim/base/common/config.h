@@ -87,11 +87,12 @@ void config_set(struct cluster_config *config, const struct config_field *field,
  * the next call. */
 const char *config_problem(const struct cluster_config *config);
 
+constexpr int FAST_LINK_HALVINGS = 4;
+
 /* The number of halvings by which `fast_links` shortens the latency of this link. */
 static inline uint32_t config_latency_shift(const struct cluster_config *c, uint32_t source,
                                             uint32_t target) {
-    static constexpr int HALVINGS = 4;
-    return (c->fast_links >> source % 8 | c->fast_links >> target % 8) & 1 ? HALVINGS : 0;
+    return (c->fast_links >> source % 8 | c->fast_links >> target % 8) & 1 ? FAST_LINK_HALVINGS : 0;
 }
 
 /* The shortest election timeout that the latency and the disks allow. */

@@ -49,6 +49,6 @@ struct exempted_cases exemption_cases_of(const struct exemption_counts *counts,
  * EXEMPTION_COUNT: there is none. */
 extern enum exemption_id exemption_disabled;
 /* Returns false if no exemption has that name. */
-bool exemption_disable(const char *name);
+[[nodiscard]] bool exemption_disable(const char *name);
 
 #endif

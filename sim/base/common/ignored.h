@@ -42,7 +42,7 @@ bool ignored_is_outside_paper(const struct ignored *list, unsigned message);
 bool ignored_covers(const struct ignored *list, unsigned message, unsigned variant);
 bool ignored_has(const struct ignored *list, const struct violation *v);
 /* Returns false, and adds nothing, if the violation cannot be ignored, or the list is full. */
-bool ignored_add(struct ignored *list, const struct violation *v);
+[[nodiscard]] bool ignored_add(struct ignored *list, const struct violation *v);
 /* Adds as many as fit. */
 void ignored_join(struct ignored *list, const struct ignored *more);
 /* Adds CHECK/MESSAGE or CHECK/MESSAGE@VARIANT. Returns nullptr, or a literal that says why it cannot. */

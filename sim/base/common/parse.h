@@ -10,7 +10,7 @@
 const char *parse_number(const char *text, uint64_t max, uint64_t *out);
 
 /* Parses "A..B" with A <= B, or "A". */
-bool parse_range(const char *text, uint64_t max, uint64_t *first, uint64_t *last);
+[[nodiscard]] bool parse_range(const char *text, uint64_t max, uint64_t *first, uint64_t *last);
 
 /* A list of units ends with one whose name is nullptr. The name "" allows a plain number. */
 struct unit {
@@ -23,6 +23,6 @@ struct unit {
 const char *parse_quantity(const char *text, const struct unit *units, uint64_t max, uint64_t *out);
 
 /* Parses "60s", "5m", "2h" or a plain number of seconds; the least is one second. */
-bool parse_duration(const char *text, uint32_t *seconds);
+[[nodiscard]] bool parse_duration(const char *text, uint32_t *seconds);
 
 #endif

@@ -25,8 +25,8 @@ struct settings setting_defaults(void);
 /* Parses and stores the value. A `node` other than 0 turns a CONFIG_NODES setting on or off for
  * that node alone. On failure nothing changes, and `problem` names the setting and its valid
  * values. */
-bool setting_apply(const struct config_field *field, uint32_t node, const char *value,
-                   struct settings *out, struct text *problem);
+[[nodiscard]] bool setting_apply(const struct config_field *field, uint32_t node, const char *value,
+                                 struct settings *out, struct text *problem);
 
 /* Parses a time that must have a unit, and returns the rest of the text; nullptr if there is none. */
 const char *setting_parse_time(const char *text, uint64_t max_us, uint64_t *time_us);

@@ -35,24 +35,26 @@ FILE *store_open(struct store *s, const char *path, enum store_kind kind,
                  struct store_error *error);
 /* Closes the stream. It replaces the target if `is_complete` and no write has failed; otherwise it
  * removes the temporary file, and returns false with errno as the cause. */
-bool store_close(struct store *s, FILE *out, bool is_complete, struct store_error *error);
+[[nodiscard]] bool store_close(struct store *s, FILE *out, bool is_complete,
+                               struct store_error *error);
 
 /* The same for a writer of `fd`. */
-bool store_begin(struct store *s, const char *path, enum store_kind kind,
-                 struct store_error *error);
-bool store_commit(struct store *s, struct store_error *error);
+[[nodiscard]] bool store_begin(struct store *s, const char *path, enum store_kind kind,
+                               struct store_error *error);
+[[nodiscard]] bool store_commit(struct store *s, struct store_error *error);
 /* Instead of store_commit; `why` is an errno. */
 void store_abandon(struct store *s, int why, struct store_error *error);
 
 /* All of it at once: the file gets these bytes. */
-bool store_file(const char *path, enum store_kind kind, const char *bytes, size_t size,
-                struct store_error *error);
+[[nodiscard]] bool store_file(const char *path, enum store_kind kind, const char *bytes,
+                              size_t size, struct store_error *error);
 /* The file gets the bytes of another one of its kind. */
-bool store_copy(const char *from, const char *path, enum store_kind kind,
-                struct store_error *error);
+[[nodiscard]] bool store_copy(const char *from, const char *path, enum store_kind kind,
+                              struct store_error *error);
 
 /* True if the file can be written; it stays as it is. Before long work, this detects a wrong path. */
-bool store_probe_file(const char *path, enum store_kind kind, struct store_error *error);
+[[nodiscard]] bool store_probe_file(const char *path, enum store_kind kind,
+                                    struct store_error *error);
 /* The same without trying to create a file, for a directory that may not exist yet. */
 bool store_may_replace(const char *path, enum store_kind kind, struct store_error *error);
 bool store_is_stream(const char *path);
@@ -69,18 +71,18 @@ struct store_name {
 /* True if each of the files is missing, or is a regular one that may be replaced. */
 bool store_are_free(const char *stem, const struct store_name *names);
 /* Adds "-2", "-3", ... to the stem if its files are not free. */
-bool store_choose_stem(char stem[PATH_MAX], const struct store_name *names,
-                       struct store_error *error);
+[[nodiscard]] bool store_choose_stem(char stem[PATH_MAX], const struct store_name *names,
+                                     struct store_error *error);
 /* Saves a finding that has only a scenario, and makes its directory. `path` has the stem, and gets the
  * name that was chosen. */
-bool store_scenario(char path[PATH_MAX], const char *text, struct store_error *error);
+[[nodiscard]] bool store_scenario(char path[PATH_MAX], const char *text, struct store_error *error);
 
 /* True if files can be written in the directory or, if it does not exist, it can be made. Leaves
  * no file behind. */
-bool store_probe(const char *directory, struct store_error *error);
+[[nodiscard]] bool store_probe(const char *directory, struct store_error *error);
 
 /* Makes the directories above the file. On an error the path ends with the one that cannot be made, and
  * errno says why. */
-bool store_make_directories(char *path);
+[[nodiscard]] bool store_make_directories(char *path);
 
 #endif

@@ -86,7 +86,7 @@ struct check {
 extern const struct check check_table[CHECK_COUNT];
 
 /* Returns false if no check has that name. */
-bool check_find(const char *name, enum check_id *out);
+[[nodiscard]] bool check_find(const char *name, enum check_id *out);
 /* Returns the set of the checks in that group. */
 check_set check_group_set(enum check_group group);
 #define CHECK_OF_CLIENTS check_group_set(CHECK_GROUP_CLIENT)

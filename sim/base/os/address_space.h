@@ -7,7 +7,7 @@
 
 /* False if the library dies or is refused for lack of memory, or leaves too little of it for a run.
  * Any other failure is left to the real attempt. If the limit is near, this loads it in a child. */
-bool address_space_fits(const char *path);
+[[nodiscard]] bool address_space_fits(const char *path);
 
 /* Under that limit, all later threads use one heap. Otherwise each takes 64 MiB if it can, which leaves none for a
  * runtime. */

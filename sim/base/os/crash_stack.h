@@ -13,6 +13,6 @@ void crash_stack_locate(const void *context, struct crash *out);
 
 /* Writes the symbol of the function that starts at this address, or its offset in a stripped file.
  * False: it belongs to a run-time library, or to no file. */
-bool crash_stack_name(uintptr_t function, char *name, size_t size);
+[[nodiscard]] bool crash_stack_name(uintptr_t function, char *name, size_t size);
 
 #endif

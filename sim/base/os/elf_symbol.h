@@ -10,7 +10,7 @@
 /* Writes the name of the function that contains `address`, which is relative to the load address of
  * the file. False: the file is unreadable or malformed, or has no such symbol. Safe in a signal
  * handler. REQUIRES: size >= 1. */
-bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t size);
+[[nodiscard]] bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t size);
 
 /* Returns the address of a symbol that the file defines, or 0. */
 uintptr_t elf_symbol_address(const char *path, const char *name);
@@ -43,7 +43,7 @@ struct elf_table {
 };
 
 /* Returns false if the file is unreadable or empty. Otherwise the caller ends with munmap(). */
-bool elf_map(const char *path, struct elf_image *out);
+[[nodiscard]] bool elf_map(const char *path, struct elf_image *out);
 /* Finds the first valid symbol table from the section `*next` on. */
 bool elf_next_table(const struct elf_image *image, size_t *next, struct elf_table *out);
 const char *elf_name_of(const struct elf_table *table, const ElfW(Sym) * symbol);

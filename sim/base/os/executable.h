@@ -6,11 +6,11 @@
 
 /* Sets `path` to the directory of the running executable, a slash, and a relative path that is
  * formatted as by printf(). The file need not exist. On failure, returns false and sets os_error. */
-__attribute__((format(printf, 2, 3))) bool executable_relative_path(char path[PATH_MAX],
-                                                                    const char *format, ...);
+[[nodiscard]] __attribute__((format(printf, 2, 3))) bool
+executable_relative_path(char path[PATH_MAX], const char *format, ...);
 
 /* Finds a file that a build has below fuzz/, and an installation below libexec/raftsim/. On failure,
  * returns false and sets os_error. */
-bool executable_find_part(char path[PATH_MAX], const char *name);
+[[nodiscard]] bool executable_find_part(char path[PATH_MAX], const char *name);
 
 #endif

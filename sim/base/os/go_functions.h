@@ -12,7 +12,7 @@ struct go_functions {
 };
 
 /* Returns false unless the file has a valid table of Go 1.18 or later. */
-bool go_functions_find(const struct elf_image *, struct go_functions *out);
+[[nodiscard]] bool go_functions_find(const struct elf_image *, struct go_functions *out);
 /* Its name is an offset in `names`, where it is terminated. */
 ElfW(Sym) go_functions_symbol(const struct go_functions *, size_t nth);
 

@@ -4,6 +4,6 @@
 
 /* Calls the function with a stack of at least 8 MiB, of which at least half is available even when the address space is used up.
  * Returns false, with os_error set, if that is impossible. */
-bool large_stack_call(void (*function)(void *context), void *context);
+[[nodiscard]] bool large_stack_call(void (*function)(void *context), void *context);
 
 #endif

@@ -12,7 +12,7 @@ bool path_is_same(const char *a, const char *b);
 bool path_has_suffix(const char *path, const char *suffix);
 
 /* Writes the path that leads from the directory to the file. Returns false if either is missing. */
-bool path_from(const char *directory, const char *file, char *out, size_t size);
+[[nodiscard]] bool path_from(const char *directory, const char *file, char *out, size_t size);
 
 /* Reads the first bytes of a file and returns their number, or 0 on any error. A pipe such as
  * /dev/stdin keeps its bytes. */

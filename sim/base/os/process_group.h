@@ -29,8 +29,8 @@ bool process_group_can_run(const char *path);
 /* Executes a program, confined and with default signal handling. Its path is the first of the arguments, which end in nullptr. It adds the variables in
  * `defaults`, which are names and values up to a nullptr, unless they are set. On failure, returns false
  * and sets os_error. `g` is borrowed until process_group_stop(). */
-bool process_group_start(struct process_group *g, const char *const *arguments,
-                         const char *const *defaults, struct confined_program kind);
+[[nodiscard]] bool process_group_start(struct process_group *g, const char *const *arguments,
+                                       const char *const *defaults, struct confined_program kind);
 /* For a new child that leads a group: the group gets this signal when the pipe's last writer closes. */
 void process_group_attach_lifeline(int reader, int signal_number);
 /* Kills the group, if it is running, and closes the pipes. */

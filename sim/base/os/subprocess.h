@@ -42,7 +42,8 @@ enum subprocess_state {
 
 struct subprocess {
     /* The caller of subprocess_start() sets these. */
-    void (*prepare)(void); /* Called in the child before its output is redirected; may be nullptr. */
+    void (*prepare)(
+        void); /* Called in the child before its output is redirected; may be nullptr. */
     void (*work)(void *context);
     void *context;
     struct subprocess_progress *progress; /* Borrowed until the child has ended. */
@@ -64,7 +65,7 @@ struct subprocess {
 
 /* Clears the progress record and calls work(context) in a new child. On failure, returns false and
  * sets os_error. REQUIRES: no earlier child of `p` is still running. */
-bool subprocess_start(struct subprocess *p);
+[[nodiscard]] bool subprocess_start(struct subprocess *p);
 
 struct subprocess_program {
     const char *const *arguments;   /* The path comes first, and nullptr last. */
@@ -75,7 +76,8 @@ struct subprocess_program {
 /* Initializes `p` and executes a program in a new child. `output` receives a non-blocking pipe with
  * the program's stdout and stderr, which the caller closes; if it is nullptr, they are discarded. A
  * program that cannot be executed prints the cause there and exits with status 1. */
-bool subprocess_start_program(struct subprocess *p, struct subprocess_program program, int *output);
+[[nodiscard]] bool subprocess_start_program(struct subprocess *p, struct subprocess_program program,
+                                            int *output);
 
 /* Returns the current state without blocking. Hang detection needs a few calls per second. */
 enum subprocess_state subprocess_poll(struct subprocess *p);

@@ -25,8 +25,8 @@ void checks_free(struct checks *k);
 /* Each node gets such a state machine, and a reference judges them. `is_own`: in every run; else
  * only in runs with a node-seed, from which the commands are drawn. `model` may be nullptr. False: no
  * memory. */
-bool checks_add_machine(struct checks *k, const struct machine_impl *machine,
-                        const struct machine_impl *model, bool is_own);
+[[nodiscard]] bool checks_add_machine(struct checks *k, const struct machine_impl *machine,
+                                      const struct machine_impl *model, bool is_own);
 size_t checks_size(void); /* Bytes. */
 
 /* Begins a run. `enabled` has bit i for the check i. */
@@ -41,10 +41,11 @@ void checks_name(struct checks *k, uint64_t operation, const char *text);
 /* Until the next reset, messages call operations by these names, as the trace does. */
 void checks_use_names(struct checks *k, const struct operation_names *names);
 /* The text of an operation; false: the run has no state machine, or draw() broke its contract. */
-bool checks_text(const struct checks *k, uint64_t operation, bool is_question, char *text,
-                 size_t size);
+[[nodiscard]] bool checks_text(const struct checks *k, uint64_t operation, bool is_question,
+                               char *text, size_t size);
 /* Writes the reply to an operation that has a name, in quotes. False: there is none. */
-bool checks_reply(const struct checks *k, uint64_t operation, char *text, size_t size);
+[[nodiscard]] bool checks_reply(const struct checks *k, uint64_t operation, char *text,
+                                size_t size);
 /* Describes the state machines, if one of them has caused a violation (replicas.h). */
 void checks_describe_machines(const struct checks *k, struct replica_states *out);
 /* Calls stop() of all state machines, at the end of a run. */

@@ -13,7 +13,7 @@
 /* Returns nullptr if the event at that position of the queue is not a packet. */
 struct packet *held_packets_at(struct cluster *c, uint32_t position);
 /* Holds a packet for a target that has this role now. False: too many are held. */
-bool held_packets_hold_late(struct cluster *c, struct packet *p, enum node_role role);
+[[nodiscard]] bool held_packets_hold_late(struct cluster *c, struct packet *p, enum node_role role);
 void held_packets_release_one(struct packet *p);
 
 /* Begins a move whose group is chosen. What earlier moves have left in flight is held, is lost or

@@ -15,7 +15,7 @@ void leave_behind_plan(struct cluster *c, struct move *m);
 void catch_up_plan(struct cluster *c, struct move *m);
 
 /* Takes the next event from the queue. False: the move is over. */
-bool timed_take_event(struct cluster *c, struct move *m, struct event *out);
+[[nodiscard]] bool timed_take_event(struct cluster *c, struct move *m, struct event *out);
 /* Follows each step of a node. */
 void timed_observe(struct cluster *c, struct move *m);
 

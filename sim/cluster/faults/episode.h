@@ -11,8 +11,10 @@
 
 /* Chooses an episode that suits the node and the cluster, and begins it. False: there is none. The caller
  * then suspends all other faults until the episode is over. */
-bool episode_begin(struct cluster *c);
-static inline bool episode_is_running(const struct cluster *c) { return c->episode.step != nullptr; }
+[[nodiscard]] bool episode_begin(struct cluster *c);
+static inline bool episode_is_running(const struct cluster *c) {
+    return c->episode.step != nullptr;
+}
 /* Handles EVENT_FAULT. REQUIRES: episode_is_running(). */
 void episode_tick(struct cluster *c);
 /* Follows each step of a node. REQUIRES: episode_is_running(). */

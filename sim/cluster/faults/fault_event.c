@@ -8,12 +8,13 @@
 
 /* ---- tasks ---- */
 
+constexpr int CANDIDATE_HALVINGS = 2;
+
 /* Early preemption points and short times are more likely. A stall may last into the liveness phase,
  * so it is at most a quarter of an election timeout, which cannot depose a leader there. */
 static void stall_task(struct cluster *c, node_id id) {
     constexpr int TIME_HALVINGS = 8;
     constexpr int CANDIDATE_POINTS = 40;
-    static constexpr int CANDIDATE_HALVINGS = 2;
     uint32_t points_max = node_facts(c->impl)->stall_points, doublings_max = 0;
     while (1u << doublings_max < points_max) doublings_max++;
     uint32_t doublings = choice_take(c->choices, CHOICE_STALL, id, 1 + doublings_max);

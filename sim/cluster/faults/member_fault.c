@@ -20,8 +20,9 @@ bool fault_may_replace(const struct cluster *c) {
            c->kv->replaced == 0 && c->kv->replacement.step == REPLACEMENT_NONE;
 }
 
+constexpr int ELECTIONS_MAX = 3;
+
 void fault_begin_replacement(struct cluster *c, node_id id) {
-    static constexpr int ELECTIONS_MAX = 3;
     struct member_fault *f = &c->member_fault;
     assert(fault_may_replace(c));
     c->kv->replaced = id;

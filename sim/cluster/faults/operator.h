@@ -12,7 +12,7 @@ void operator_plan_change(struct cluster *c, node_id leader, node_id id);
 void operator_demote(struct cluster *c, node_id leader, node_id id);
 /* Asks the leader at once for a chosen change, which is not repeated if it is refused. It does not
  * reduce the voters to fewer than `voters_min`. False: no such change was found. */
-bool operator_change_now(struct cluster *c, node_id leader, uint32_t voters_min);
+[[nodiscard]] bool operator_change_now(struct cluster *c, node_id leader, uint32_t voters_min);
 /* True if the nodes accept requests of an operator, and the run has one. */
 bool operator_exists(const struct cluster *c);
 /* The leader has advanced its commit index, which may complete the change that it has accepted. */

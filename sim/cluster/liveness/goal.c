@@ -11,11 +11,10 @@
 #include "liveness.h"
 #include "stage.h"
 
+constexpr int DEADLINE_US = 60 * 1000 * 1000;
+
 /* Only a node's own deadline reveals a silent connection, and a minute is a common one. */
-static uint64_t silence_us(const struct cluster *c) {
-    static constexpr int DEADLINE_US = 60 * 1000 * 1000;
-    return c->has_silence ? DEADLINE_US : 0;
-}
+static uint64_t silence_us(const struct cluster *c) { return c->has_silence ? DEADLINE_US : 0; }
 
 /* ---- the agenda ---- */
 

@@ -86,7 +86,7 @@ bool liveness_has_converged(const struct cluster *c);
 
 /* A packet that the fault phase has delayed blocks an ordered link, so that fault has not ended, and the nodes may
  * rightly retry meanwhile. This lets such packets arrive, and excuses all events so far. False: there is none. */
-bool liveness_end_delays(struct cluster *c);
+[[nodiscard]] bool liveness_end_delays(struct cluster *c);
 /* Shuts down the nodes that are in no configuration that may still take effect (active_members.h).
  * It is called whenever a leader has advanced its commit index. */
 void liveness_retire(struct cluster *c);

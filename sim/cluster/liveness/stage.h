@@ -31,7 +31,7 @@ void stage_send_read(struct cluster *c);
 /* Lets the stage wait for its read, for long enough that the check `read-completion` can fire. */
 void stage_allow_read(struct cluster *c);
 void stage_observe_read(struct cluster *c);
-bool stage_awaits_read(const struct cluster *c);
+[[nodiscard]] bool stage_awaits_read(const struct cluster *c);
 
 /* ---- stage_burst.c ---- */
 
@@ -40,7 +40,7 @@ void burst_begin(struct cluster *c, node_set targets);
 /* True if the node may get another request that it would append. */
 bool burst_has_room(const struct cluster *c, node_id id);
 /* Sends the next request, and schedules another tick. False: no burst is in progress. */
-bool burst_tick(struct cluster *c);
+[[nodiscard]] bool burst_tick(struct cluster *c);
 /* The node to which `id` is asked to transfer leadership in a round. */
 node_id burst_find_successor(const struct cluster *c, node_id id);
 

@@ -89,12 +89,12 @@ static void begin_removal(struct cluster *c, node_id leaving) {
     stage_extend(c);
 }
 
+constexpr int READS = 8; /* A removal takes one or two round trips, and so does a read. */
+
 /* The pause between two requests doubles, up to 32 election timeouts, because a library may append
  * an entry for each refusal, or restart the change at each request. */
 static void note_request(struct cluster *c, node_id leaving) {
     constexpr int DOUBLINGS_MAX = 5;
-    static constexpr int READS =
-        8; /* A removal takes one or two round trips, and so does a read. */
     struct removal *r = &c->goal.removal;
     if (r->voter == 0) begin_removal(c, leaving);
     r->voter = leaving;

@@ -7,7 +7,7 @@
 /* False: the node has too many pending requests or uncommitted entries for another command. */
 bool client_may_ask(const struct cluster *c, node_id id);
 /* False: no request reaches the chosen node, and the client will ask the next one. */
-bool routing_find_target(struct cluster *c, uint32_t number, node_id *out);
+[[nodiscard]] bool routing_find_target(struct cluster *c, uint32_t number, node_id *out);
 /* A request was in vain. The node may have named the leader. */
 void routing_follow(struct cluster *c, struct client *client, node_id named);
 /* Client 0 turns to the next node if it has had no answer for too long. */

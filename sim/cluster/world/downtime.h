@@ -17,7 +17,8 @@ static inline bool downtime_is_corrupt(const struct cluster *c, node_id id) {
     return c->processes[id].is_corrupt || c->disks[id].is_damaged;
 }
 /* Completes an ACTION_CORRUPT. False: none was chosen, or Raft would not survive it. */
-bool downtime_choose_corruption(struct cluster *c, struct action *corruption, bool is_restart);
+[[nodiscard]] bool downtime_choose_corruption(struct cluster *c, struct action *corruption,
+                                              bool is_restart);
 /* The driver has corrupted the disk. Unless the node can start from it, it is gone for good. */
 void downtime_note_corruption(struct cluster *c, node_id id, bool can_start, bool had_snapshot);
 

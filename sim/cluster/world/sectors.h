@@ -12,8 +12,9 @@ enum action_status sectors_tear(struct cluster *c, const struct action *a);
 /* Chooses one of `count` sectors for an ACTION_CORRUPT, and what happens to it: it reads as zeros,
  * has a flipped bit, holds another sector or, if `may_forge`, one of another Raft group. False: no
  * corruption was chosen. */
-bool sectors_choose_corruption(struct cluster *c, enum choice_label label, uint32_t count,
-                               bool may_forge, struct action *corruption);
+[[nodiscard]] bool sectors_choose_corruption(struct cluster *c, enum choice_label label,
+                                             uint32_t count, bool may_forge,
+                                             struct action *corruption);
 /* True if the action names only sectors and bits that a disk of `count` sectors has. */
 bool sectors_exist(const struct action *corruption, uint32_t count);
 /* Carries out the action. The sector gets `bytes`, unless the action derives its new content. */

@@ -31,13 +31,13 @@ uint32_t transport_next(struct cluster *c, uint32_t slot);
 /* The packet in flight arrives. True: its target receives it by `out`, which borrows the bytes of
  * the slot. False: it is dropped, because the target is down or the link is cut. The caller frees
  * the slot in both cases. */
-bool transport_arrive(struct cluster *c, uint32_t slot, struct node_event *out);
+[[nodiscard]] bool transport_arrive(struct cluster *c, uint32_t slot, struct node_event *out);
 
 /* With links=tcp: the node starts, and its connections are new ones. */
 void transport_connect(struct cluster *c, node_id id);
 
 /* Sends a copy of a packet in flight. False: there is no slot for the copy. */
-bool transport_duplicate(struct cluster *c, uint32_t slot);
+[[nodiscard]] bool transport_duplicate(struct cluster *c, uint32_t slot);
 /* Chooses when each packet in flight arrives. A manual cluster has no such times. */
 void transport_schedule(struct cluster *c);
 /* From now on, packets carry stamps (cluster.h). */

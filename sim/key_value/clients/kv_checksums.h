@@ -15,7 +15,7 @@ bool kv_checksums_are_offered(const struct cluster *c);
 
 void kv_checksums_begin(struct cluster *c, node_set nodes);
 /* Sends the next request of the round. Returns false if none is left. */
-bool kv_checksums_next(struct cluster *c);
+[[nodiscard]] bool kv_checksums_next(struct cluster *c);
 /* True if all nodes have returned checksums of one index since the round began. */
 bool kv_checksums_are_compared(const struct cluster *c, node_set nodes);
 /* True if the round is so recent that a reply may still come, or a follower may still catch up. */

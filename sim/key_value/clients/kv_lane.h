@@ -9,7 +9,8 @@ constexpr int KV_LANE_ELECTIONS =
     6; /* The timeout of a request, in the longest election timeouts. */
 
 /* Returns false if the request cannot be sent now. The lane waits for no watch and no cancellation. */
-bool kv_lane_send(struct cluster *c, struct kv_lane *lane, node_id id, struct kv_request r);
+[[nodiscard]] bool kv_lane_send(struct cluster *c, struct kv_lane *lane, node_id id,
+                                struct kv_request r);
 /* True if the lane's request has neither a reply, nor has taken too long. */
 bool kv_lane_waits(struct cluster *c, const struct kv_lane *lane);
 /* The lane's request was in vain, and the same node is asked again after a pause. */

@@ -6,7 +6,7 @@
 #include "cluster/world/cluster.h"
 
 /* The clients send nothing else until it has ended. Returns false if the nodes are no store. */
-bool kv_maintenance_begin(struct cluster *c);
+[[nodiscard]] bool kv_maintenance_begin(struct cluster *c);
 bool kv_maintenance_is_running(const struct cluster *c);
 /* Takes at most one step of a node. Returns true if the next one follows at once. REQUIRES: it is running. */
 bool kv_maintenance_next(struct cluster *c);

@@ -45,11 +45,12 @@ static bool wipe_member(struct cluster *c, node_id id) {
     return perform(c, node_set_has(c->gone, id) ? ACTION_WIPE : ACTION_STOP, id);
 }
 
+constexpr int REPEAT_ELECTIONS = 16;
+
 /* Some servers must be added before they start, and others cannot be added until they run. So the node starts once the
  * first join has ended, or has taken an election timeout. A leave with an unknown result may undo a join at any time. */
 static bool add_member(struct cluster *c, const struct kv_replacement *r,
                        const struct kv_operation *last) {
-    static constexpr int REPEAT_ELECTIONS = 16;
     if (last == nullptr) return ask_operator(c, KV_JOIN, r->node, nullptr);
     const bool is_pending = last->result == KV_PENDING;
     if (node_set_has(c->gone, r->node) && (!is_pending || has_lasted(c, last->begun.at_us, 1)))

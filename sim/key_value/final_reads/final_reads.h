@@ -13,6 +13,7 @@
 
 /* Does nothing, and returns false, unless the violation of the checks is one of these. If they have none afterwards, a
  * liveness phase can continue. `heartbeat` is as in struct simulator. */
-bool final_reads_run(struct cluster *c, struct checks *checks, _Atomic uint64_t *heartbeat);
+[[nodiscard]] bool final_reads_run(struct cluster *c, struct checks *checks,
+                                   _Atomic uint64_t *heartbeat);
 
 #endif

@@ -113,11 +113,12 @@ bool failure_interrupts_thread(const void *context) {
     return memory_is_among_stacks(fiber_interrupted_stack(context));
 }
 
+constexpr int LATER_MS = 100;
+
 /* Only CPU time reveals a loop that calls nothing. The kind has no site, because the place at which
  * the loop is interrupted varies. Shrinking repeats a loop many times, so later ones get less time. */
 static void on_tick(const void *context) {
     constexpr int FIRST_MS = 2000;
-    static constexpr int LATER_MS = 100;
     const uint32_t ticks_max = (report->has_seen_loop ? LATER_MS : FIRST_MS) / THREADED_TICK_MS;
     if (report->progress != scheduler_progress()) report->ticks = 0;
     report->progress = scheduler_progress();

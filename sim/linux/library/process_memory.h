@@ -26,7 +26,7 @@ extern struct memory_space *memory_current;
 
 /* Chooses the addresses of this runtime's spaces. Those of a node do not depend on whether a state
  * machine was loaded first. Returns false if none are free. */
-bool memory_claim(bool is_node);
+[[nodiscard]] bool memory_claim(bool is_node);
 void memory_assign(struct memory_space *, uint32_t number);
 
 char *memory_heap(enum heap_id);

@@ -11,7 +11,7 @@ struct simulated_process;
 
 /* Takes what the constructors have left as the state in which each process starts. Returns false if
  * there is no address space for processes. */
-bool simulated_process_prepare(bool is_node);
+[[nodiscard]] bool simulated_process_prepare(bool is_node);
 /* Returns to that state, when the program exits. */
 void simulated_process_unload(void);
 
@@ -26,7 +26,7 @@ void simulated_process_drop(struct simulated_process *);
 /* Runs `function` in a new thread of the current process, until it has returned and all threads
  * wait. Whenever they all wait before that, the clocks of the process skip to the first deadline.
  * Returns false if the process has failed, now or earlier. */
-bool simulated_process_call(void (*function)(void *), void *argument);
+[[nodiscard]] bool simulated_process_call(void (*function)(void *), void *argument);
 
 /* Why the current process has failed, with the stacks of its threads from the second line of `text`;
  * nullptr if it has not. Its threads never run again. The strings are valid until the next failure. */

@@ -7,6 +7,6 @@
 /* Returns the implementation that raftsim calls. It lacks the functions that `impl` lacks. */
 const struct machine_impl *threaded_machine_wrap(const struct machine_impl *impl);
 /* Lets the report of a power loss name a call of sync_file_range(). False: the process is no store. */
-bool threaded_machine_note_range_sync(int file);
+[[nodiscard]] bool threaded_machine_note_range_sync(int file);
 
 #endif

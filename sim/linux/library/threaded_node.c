@@ -59,7 +59,7 @@ static void *start(struct host *host, const struct host_config *given) {
                                            .process_count = 1,
                                            .election_us = config.election_min_us};
     proxy_start(host, inner->synced != nullptr);
-    simulated_process_call(call_start, nullptr);
+    (void)simulated_process_call(call_start, nullptr);
     scheduler_finish_computations(); /* The status of a start cannot wait for a later event. */
     proxy_end_start();
     threaded_status_start(&config, node);

@@ -13,6 +13,6 @@
 constexpr int CALL_COUNTER_REACH = 32; /* It changes at most so many bytes of the function. */
 
 /* Returns false, and changes nothing, if the first instructions of this writable function cannot be moved. */
-bool call_counter_install(uint8_t *function);
+[[nodiscard]] bool call_counter_install(uint8_t *function);
 
 #endif

@@ -28,8 +28,8 @@ void declared_option_print_values(const struct host_option *option, struct text 
 /* Appends all options with their values, as in "batch=64|1, lease-reads=0|1". */
 void declared_options_print(const struct node_impl *impl, struct text *out);
 /* Returns false, and appends the reason and the node's options, unless it declares that value. */
-bool declared_options_accept(const struct node_impl *impl, const char *name, uint64_t value,
-                             struct text *problem);
+[[nodiscard]] bool declared_options_accept(const struct node_impl *impl, const char *name,
+                                           uint64_t value, struct text *problem);
 
 /* Option i is drawn again by knob i % DECLARED_OPTIONS_KNOBS, unless that is 0. */
 constexpr int DECLARED_OPTIONS_KNOBS = 8;

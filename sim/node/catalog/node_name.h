@@ -21,8 +21,8 @@ struct node_name {
 };
 
 /* Returns false if a part is empty, too long or lacks its closing quote. */
-bool node_name_parse(const char *name, struct node_name *out);
+[[nodiscard]] bool node_name_parse(const char *name, struct node_name *out);
 /* Writes the name that node_name_parse() reads as these parts. Returns false if it is too long. */
-bool node_name_format(const struct node_name *parts, char out[NODE_NAME_SIZE]);
+[[nodiscard]] bool node_name_format(const struct node_name *parts, char out[NODE_NAME_SIZE]);
 
 #endif

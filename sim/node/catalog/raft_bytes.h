@@ -11,6 +11,7 @@
 /* The config, which the caller knows, is not written. */
 void raft_bytes_save(const struct raft *r, struct bytes_writer *w);
 /* False: these are not the bytes of a node. Writes are numbered as node.h says. */
-bool raft_bytes_load(struct raft *r, const struct raft_config *config, struct bytes_reader *in);
+[[nodiscard]] bool raft_bytes_load(struct raft *r, const struct raft_config *config,
+                                   struct bytes_reader *in);
 
 #endif

@@ -40,7 +40,7 @@ const struct host_flag *host_flag_find(enum host_flag_kind kind, uint32_t bit);
 struct host_flag_set host_flags_of(const struct host_impl *impl);
 bool host_flag_is_in(const struct host_flag *flag, struct host_flag_set set);
 /* False if the flag has no meaning with these variations. */
-bool host_flag_fits(const struct host_flag *flag, uint32_t variations);
+[[nodiscard]] bool host_flag_fits(const struct host_flag *flag, uint32_t variations);
 /* Returns all flags of that kind. */
 uint32_t host_flags_all(enum host_flag_kind kind);
 /* Returns the capabilities that mix in this way. */

@@ -90,10 +90,10 @@ void instance_complete_sync(struct instance *in);
 
 /* Calls the node's status(), and stores the result in in->status.given. Returns false if the node has
  * panicked or has broken a rule of host.h; its last recorded call then describes the failure. */
-bool instance_read_status(struct instance *in);
+[[nodiscard]] bool instance_read_status(struct instance *in);
 /* Ends the event, and reads the node's leader, status and changed entries. Returns false after the same
  * failures as instance_read_status(). */
-bool instance_report(struct instance *in);
+[[nodiscard]] bool instance_report(struct instance *in);
 
 /* True if a new event would have to wait. */
 static inline bool instance_is_busy(const struct instance *in) {

@@ -45,14 +45,14 @@ size_t payload_command_size(const struct payload_sizes *sizes, uint64_t operatio
 /* REQUIRES: `size` is that of the command. */
 void payload_put_command(const struct node_entry *command, void *bytes, size_t size);
 /* False: the bytes are not those of a command. `out` is then set if only their size is wrong. */
-bool payload_get_command(const struct payload_sizes *sizes, const void *bytes, size_t size,
-                         struct node_entry *out);
+[[nodiscard]] bool payload_get_command(const struct payload_sizes *sizes, const void *bytes,
+                                       size_t size, struct node_entry *out);
 
 /* Writes sizes->snapshot bytes. */
 void payload_put_snapshot(const struct payload_sizes *sizes, uint64_t state, void *bytes);
 /* False: the bytes are not those of a snapshot. */
-bool payload_get_snapshot(const struct payload_sizes *sizes, const void *bytes, size_t size,
-                          uint64_t *state);
+[[nodiscard]] bool payload_get_snapshot(const struct payload_sizes *sizes, const void *bytes,
+                                        size_t size, uint64_t *state);
 
 /* ---- packets ---- */
 

@@ -36,7 +36,7 @@ struct pipe_child {
 
 /* Each function that returns false or nullptr has killed the program, and has set `failure`. */
 
-bool pipe_child_start(struct pipe_child *c, const char *path);
+[[nodiscard]] bool pipe_child_start(struct pipe_child *c, const char *path);
 /* Resets the limits and the output for a new event. */
 void pipe_child_begin_event(struct pipe_child *c);
 /* Writes `request`, and empties it. */
@@ -44,7 +44,7 @@ bool pipe_child_send(struct pipe_child *c);
 /* Returns the next line, without its newline. It is valid until the next call. */
 const char *pipe_child_receive(struct pipe_child *c, size_t *length);
 /* Reads what the program has printed so far. */
-bool pipe_child_read_output(struct pipe_child *c);
+[[nodiscard]] bool pipe_child_read_output(struct pipe_child *c);
 /* Rejects lines after the end of the event, and checks the limits. */
 bool pipe_child_end_event(struct pipe_child *c);
 /* Returns the output of the event, or its end if it is long. nullptr: there is none. */

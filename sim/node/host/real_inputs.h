@@ -7,7 +7,7 @@
 #include "base/common/violation.h"
 
 /* Mixes the contents of the file into `hash`. Returns false, and sets errno, if it cannot be read. */
-bool real_input_hash(const char *path, uint64_t *hash);
+[[nodiscard]] bool real_input_hash(const char *path, uint64_t *hash);
 
 void real_inputs_forget(void); /* Begins a new run. */
 void real_inputs_note(const char *path);

@@ -27,11 +27,12 @@ struct status {
 /* Makes the report that of a node which has revealed nothing. */
 void status_reset(struct status *r, const struct host_config *config);
 /* Reads r->given from the node. False: the node has panicked, or has broken a rule of host.h. */
-bool status_read(struct status *r, const struct host_impl *impl, void *node, struct calls *calls);
+[[nodiscard]] bool status_read(struct status *r, const struct host_impl *impl, void *node,
+                               struct calls *calls);
 /* Updates the rest from that status and from the node's log, unless it is deferred. `has_written`: the
  * event has changed a file. False: as above, and the view is unchanged. */
-bool status_update(struct status *r, const struct host_impl *impl, void *node, struct calls *calls,
-                   bool has_written);
+[[nodiscard]] bool status_update(struct status *r, const struct host_impl *impl, void *node,
+                                 struct calls *calls, bool has_written);
 
 static inline const struct node_entry *status_entry(const struct status *r, uint64_t index) {
     return &r->entries[index % NODE_LOG_MAX];

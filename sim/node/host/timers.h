@@ -14,7 +14,7 @@ struct timers {
 };
 
 /* False: there are too many timers. */
-bool timers_set(struct timers *t, uint64_t id, uint64_t due_us);
+[[nodiscard]] bool timers_set(struct timers *t, uint64_t id, uint64_t due_us);
 void timers_cancel(struct timers *t, uint64_t id);
 /* The timer that fires next; nullptr: none is set. */
 const struct timer *timers_next(const struct timers *t);

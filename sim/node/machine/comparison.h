@@ -76,9 +76,9 @@ static inline struct replica *comparison_machine(struct replicas *r, uint32_t ma
 
 /* Starts a machine from its files, if it has any; `event` says what has left them. False: it failed,
  * and the run is over. */
-bool comparison_start(struct replicas *r, uint32_t machine, const char *event);
+[[nodiscard]] bool comparison_start(struct replicas *r, uint32_t machine, const char *event);
 /* Likewise, after stopping it and removing its files. */
-bool comparison_start_empty(struct replicas *r, uint32_t machine);
+[[nodiscard]] bool comparison_start_empty(struct replicas *r, uint32_t machine);
 
 /* These return the size of the result, or 0 after reporting that it is too long. */
 size_t comparison_save(struct replicas *r, uint32_t machine); /* Into r->saved. */
@@ -88,7 +88,8 @@ size_t comparison_query(struct replicas *r, uint32_t machine, const struct reque
                         char reply[MACHINE_REPLY_MAX]);
 
 /* Gets the named or drawn request of an operation. False: draw() broke its contract. */
-bool comparison_request(struct replicas *r, uint64_t operation, bool is_query, struct request *out);
+[[nodiscard]] bool comparison_request(struct replicas *r, uint64_t operation, bool is_query,
+                                      struct request *out);
 /* Clients ask seldom, so the checks have some queries of their own. Their operations are the same in
  * the whole run, and do not depend on those of clients, so that a scenario can be shortened. */
 constexpr int OWN_QUERIES = 8;

@@ -12,7 +12,7 @@ struct buffer {
     size_t size, capacity;
 };
 /* False: there is no memory. */
-bool buffer_reserve(struct buffer *b, size_t size);
+[[nodiscard]] bool buffer_reserve(struct buffer *b, size_t size);
 
 /* Bytes of the history. They are aligned, because a machine may read them as numbers, and a NUL
  * follows them. */
@@ -56,7 +56,7 @@ void history_clear(struct history *h);
 
 /* These return false and set `failure` if there is no room. They may move what was stored before. */
 bool history_keep(struct history *h, const void *data, size_t size, struct span *out);
-bool history_add(struct history *h, const struct record *record);
+[[nodiscard]] bool history_add(struct history *h, const struct record *record);
 bool history_name(struct history *h, uint64_t operation, const struct request *request);
 bool history_stamp(struct history *h, const struct timestamp *timestamp);
 

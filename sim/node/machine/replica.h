@@ -33,7 +33,7 @@ struct replica {
 };
 
 /* Allocates what the replica lacks. False: there is no memory. */
-bool replica_prepare(struct replica *p, const struct machine_impl *impl);
+[[nodiscard]] bool replica_prepare(struct replica *p, const struct machine_impl *impl);
 void replica_free(struct replica *p);
 
 /* Calls start() or open(), and returns what open() does. REQUIRES: it is prepared, and not running. */
@@ -49,7 +49,7 @@ size_t replica_apply(struct replica *p, const struct machine_command *command,
 size_t replica_query(struct replica *p, const struct request *request,
                      char reply[MACHINE_REPLY_MAX]);
 size_t replica_save(struct replica *p, unsigned char bytes[MACHINE_BYTES_MAX]);
-bool replica_load(struct replica *p, const void *bytes, size_t size);
+[[nodiscard]] bool replica_load(struct replica *p, const void *bytes, size_t size);
 size_t replica_invariant(struct replica *p, char text[MACHINE_REPLY_MAX]);
 uint64_t replica_applied(struct replica *p);
 /* Returns the size of what fits. */

@@ -59,7 +59,7 @@ void replicas_reset(struct replicas *r, uint32_t node_seed) {
     r->node_end = 1;
     replicas_set_clocks(r, 0, WALL_CLOCK_EPOCH_US);
     if (comparison_start_empty(r, REFERENCE)) add_record(r, &(struct record){0});
-    if (r->model != nullptr) comparison_start_empty(r, MODEL);
+    if (r->model != nullptr) (void)comparison_start_empty(r, MODEL);
 }
 
 const struct violation *replicas_violation(const struct replicas *r) {
@@ -150,7 +150,7 @@ void replicas_start(struct replicas *r, uint32_t node, uint64_t state, bool has_
     p->staged.size = 0;
     p->is_lost = record == r->history.record_count;
     p->record = p->applied = record;
-    if (r->impl->open == nullptr) comparison_start_empty(r, node);
+    if (r->impl->open == nullptr) (void)comparison_start_empty(r, node);
     else reopen_check(r, node);
     if (r->impl->open != nullptr && p->record > 0) ask_all(r, node);
     if (p->is_lost || comparison_is_over(r) || !has_snapshot) return;

@@ -36,10 +36,11 @@ constexpr int REPLICA_REPLY_SIZE =
     4 * MACHINE_REPLY_MAX + 3; /* All bytes escaped, and the quotes. */
 /* Writes the reply that a command or a query with a name got last, whole, quoted and in the notation of
  * excerpt.h. False: none yet. */
-bool replicas_reply(struct replicas *r, uint64_t operation, char text[REPLICA_REPLY_SIZE]);
+[[nodiscard]] bool replicas_reply(struct replicas *r, uint64_t operation,
+                                  char text[REPLICA_REPLY_SIZE]);
 /* Writes the text of the operation in that notation. False: draw() broke its contract. */
-bool replicas_text(struct replicas *r, uint64_t operation, bool is_query,
-                   char text[REQUEST_NOTATION_SIZE]);
+[[nodiscard]] bool replicas_text(struct replicas *r, uint64_t operation, bool is_query,
+                                 char text[REQUEST_NOTATION_SIZE]);
 
 /* What happens at a node. A state goes by its hash, as in the snapshots of node.h: hash_apply(). */
 

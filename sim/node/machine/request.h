@@ -31,7 +31,7 @@ size_t request_draw(const struct machine_impl *impl, struct machine_dice *random
 
 void request_print(const struct request *request, char text[REQUEST_NOTATION_SIZE]);
 /* False: the text has more than REQUEST_SIZE_MAX bytes, and `out` has only those. */
-bool request_parse(const char *text, struct request *out);
+[[nodiscard]] bool request_parse(const char *text, struct request *out);
 /* True if the two texts stand for the same bytes. */
 bool request_notations_agree(const char *a, size_t a_size, const char *b, size_t b_size);
 

@@ -44,8 +44,8 @@ const char *shared_name_advice(const char *name);
 /* Loads the library, confined (confine.h). This build stays until the process ends: also one that lacks the symbol, since its
  * code may have left something behind. If it lacks `symbol`, it may export `alternative`, unless that
  * is nullptr; a threaded library must export that one. Both are borrowed for ever. */
-bool shared_open(const char *path, const char *symbol, const char *alternative,
-                 struct shared_object *out, struct shared_error *error);
+[[nodiscard]] bool shared_open(const char *path, const char *symbol, const char *alternative,
+                               struct shared_object *out, struct shared_error *error);
 /* For a process that was forked: true if the library was loaded again, and `symbol` is another one. */
 bool shared_renew(struct shared_object *object);
 /* True if a library with a runtime is loaded, and has installed its own handler of SIGSEGV. */

@@ -5,6 +5,6 @@
 #include "server_process.h"
 
 /* Returns false with errno set. */
-bool core_file_write(struct server_process *, int out);
+[[nodiscard]] bool core_file_write(struct server_process *, int out);
 
 #endif

@@ -29,6 +29,6 @@ void server_client_request(struct server_client *, const struct host_kv_request 
 /* It also stops waiting for the requests that have taken too long. */
 void server_client_poll(struct server_client *, struct text *out);
 /* Returns false if the line is no answer. */
-bool server_client_take_answer(struct server_client *, const char *line);
+[[nodiscard]] bool server_client_take_answer(struct server_client *, const char *line);
 
 #endif

@@ -7,6 +7,6 @@
 
 /* Finds the decoder that the key `messages` names, and adds its file to the description's hash. It starts no program.
  * The decoder is valid until the process ends. */
-bool server_decoder_open(struct server_description *d, struct text *problem);
+[[nodiscard]] bool server_decoder_open(struct server_description *d, struct text *problem);
 
 #endif

@@ -43,7 +43,8 @@ struct server_description {
 };
 
 /* REQUIRES: `out` is zeroed. */
-bool description_read(const char *path, struct server_description *out, struct text *problem);
+[[nodiscard]] bool description_read(const char *path, struct server_description *out,
+                                    struct text *problem);
 /* Returns the entry of that node's section, or else of the first one, or nullptr. */
 const struct description_entry *description_find(const struct server_description *, const char *key,
                                                  uint32_t node);
@@ -56,7 +57,7 @@ const struct description_entry *description_command(const struct server_descript
                                                     const char *key, const struct host_config *);
 const char *description_operation_name(uint32_t operation);
 /* Copies the next word of a list, and advances. Returns false at its end. */
-bool description_next_word(const char **list, char *word, size_t size);
+[[nodiscard]] bool description_next_word(const char **list, char *word, size_t size);
 /* Describes a fault of that line, and returns false. */
 __attribute__((format(printf, 3, 4))) bool description_fail(struct text *problem, uint32_t line,
                                                             const char *format, ...);

@@ -51,7 +51,7 @@ static void add(struct launch *l, enum link_setting setting, const char *first,
 /* ---- real files ---- */
 
 static void hash_file(const struct launch *l, const char *path) {
-    if (l->hash != nullptr) real_input_hash(path, l->hash);
+    if (l->hash != nullptr) (void)real_input_hash(path, l->hash);
 }
 
 /* Returns the rest of the path, from its slash on, or nullptr. */

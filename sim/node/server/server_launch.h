@@ -18,6 +18,7 @@ size_t launch_prepare(const struct server_description *, enum link_role, const s
 void launch_fill_link(struct server_link *, const struct server_description *, enum link_role,
                       const struct host_config *);
 /* Tries all commands. `hash` then identifies the description, and the programs and files that it names. */
-bool launch_check(const struct server_description *, uint64_t *hash, struct text *problem);
+[[nodiscard]] bool launch_check(const struct server_description *, uint64_t *hash,
+                                struct text *problem);
 
 #endif

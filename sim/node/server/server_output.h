@@ -47,7 +47,7 @@ struct server_output {
 extern bool server_output_is_complete;
 
 /* Returns true if the byte completes the line, which is then valid until the next call. */
-bool printed_line_add(struct printed_line *, char byte);
+[[nodiscard]] bool printed_line_add(struct printed_line *, char byte);
 /* True if the line has the usual words for EIO or ENOSPC. */
 bool printed_line_names_disk_error(const char *line);
 void server_output_keep(struct server_output *, const char *line, uint64_t now_us);

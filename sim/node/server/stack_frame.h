@@ -22,8 +22,9 @@ struct stack_frame {
 };
 
 /* Returns true if the line completes a frame. `previous` is the line before it. */
-bool stack_frame_read(const char *previous, const char *line, struct stack_frame *out);
+[[nodiscard]] bool stack_frame_read(const char *previous, const char *line,
+                                    struct stack_frame *out);
 /* Without RUST_BACKTRACE=1, a panic of Rust has only a file and a line. They then stand for the function. */
-bool stack_frame_read_panic(const char *line, struct stack_frame *out);
+[[nodiscard]] bool stack_frame_read_panic(const char *line, struct stack_frame *out);
 
 #endif

@@ -132,7 +132,7 @@ void thread_dump_add(struct server_process *p, struct text *t) {
     static struct thread_dump d;
     memset(&d, 0, sizeof d);
     dump_copy(p, &d);
-    server_process_quit_copy(p);
+    (void)server_process_quit_copy(p);
     qsort(d.groups, d.group_count, sizeof d.groups[0], compare_groups);
     for (uint32_t i = 0; i < d.group_count && i < GROUPS_SHOWN; i++) {
         const struct thread_group *g = &d.groups[i];

@@ -13,6 +13,6 @@ check_set check_list_named(const struct scenario *s);
 /* Adds the lines that leave these checks; none for all of them. */
 void check_list_add(struct scenario *s, check_set enabled);
 /* Inserts a line `ignore` for the violation at the top. Returns false if it cannot be ignored. */
-bool check_list_ignore(struct scenario *s, const struct violation *v);
+[[nodiscard]] bool check_list_ignore(struct scenario *s, const struct violation *v);
 
 #endif

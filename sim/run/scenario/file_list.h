@@ -19,7 +19,7 @@ void path_beside(const char *path, const char *suffix, char *out, size_t size);
 /* Lists each named file once. A directory stands for all *.scn below it, sorted by name. If it is
  * unreadable or has none it stands for itself, so that loading it reports the error. Returns false,
  * with os_error set, if a directory cannot be searched. */
-bool file_list_make(struct file_list *list, char **names, size_t count);
+[[nodiscard]] bool file_list_make(struct file_list *list, char **names, size_t count);
 void file_list_free(struct file_list *list);
 
 #endif

@@ -145,7 +145,7 @@ void player_finish_event(struct player *p, node_id id);
 void player_finish_events(struct player *p);
 /* Mode timed: runs one event. Returns false if the run has ended, or if no event is due by
  * `until_us`, in which case the clock advances to that time. */
-bool player_run_event(struct player *p, uint64_t until_us);
+[[nodiscard]] bool player_run_event(struct player *p, uint64_t until_us);
 /* Mode timed: runs all events that are due by `until_us`, or until the run ends. */
 void player_run(struct player *p, uint64_t until_us);
 

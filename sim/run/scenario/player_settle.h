@@ -15,7 +15,8 @@ struct settling {
 };
 
 /* Writes the next action. Returns false if nothing waits, or if the condition holds. */
-bool player_next_settling(struct player *p, const struct settling *g, struct action *out);
+[[nodiscard]] bool player_next_settling(struct player *p, const struct settling *g,
+                                        struct action *out);
 /* Performs all those actions for the packets to these nodes. Returns nullptr, or why they never end. */
 const char *player_settle(struct player *p, node_set nodes, const struct statement *until);
 

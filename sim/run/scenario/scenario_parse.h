@@ -14,8 +14,8 @@ struct scenario_errors {
 };
 
 /* Reads a whole text. False: `errors` says why, and there is nothing to free. */
-bool scenario_parse(const char *text, size_t size, struct scenario *out,
-                    struct scenario_errors *errors);
+[[nodiscard]] bool scenario_parse(const char *text, size_t size, struct scenario *out,
+                                  struct scenario_errors *errors);
 
 /* Finds the statements that may have been meant at each error of the text (suggestion.h), if there are
  * any. That takes far longer than reading a line, so only errors that a person reads get them. */
@@ -26,6 +26,7 @@ struct scenario_suggestions {
 void scenario_suggest(const char *text, size_t size, struct scenario_suggestions *out);
 
 /* Reads one statement, which may name any node up to NODE_MAX, and adds it to the scenario. */
-bool scenario_parse_line(struct scenario *s, const char *line, struct scenario_error *error);
+[[nodiscard]] bool scenario_parse_line(struct scenario *s, const char *line,
+                                       struct scenario_error *error);
 
 #endif

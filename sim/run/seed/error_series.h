@@ -26,7 +26,7 @@ enum error_series_state {
 };
 
 /* Chooses whether the run has a series. */
-bool error_series_begin(struct error_series *s, struct cluster *c);
+[[nodiscard]] bool error_series_begin(struct error_series *s, struct cluster *c);
 /* Precedes each event. */
 enum error_series_state error_series_continue(struct error_series *s, struct cluster *c);
 

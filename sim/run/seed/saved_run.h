@@ -65,14 +65,17 @@ struct saved_run_error {
 };
 
 /* Replaces an older file at the path only when the whole new file is durable. */
-bool saved_run_save(const char *path, const struct saved_run *a, struct saved_run_error *error);
+[[nodiscard]] bool saved_run_save(const char *path, const struct saved_run *a,
+                                  struct saved_run_error *error);
 /* Finds the path "DIRECTORY/STEM.run", or with "-2", "-3", ... after the stem: the first one at
  * which there is no file, or a saved run of the same node, seed, checks and configuration, which
  * the new one may replace. The scenario and the report beside it must be replaceable too. */
-bool saved_run_path(const char *directory, const char *stem, const struct saved_run *a, char *path,
-                    size_t size, struct saved_run_error *error);
+[[nodiscard]] bool saved_run_path(const char *directory, const char *stem,
+                                  const struct saved_run *a, char *path, size_t size,
+                                  struct saved_run_error *error);
 /* Loads the whole file or nothing: on an error there is nothing to free. */
-bool saved_run_load(const char *path, struct saved_run *a, struct saved_run_error *error);
+[[nodiscard]] bool saved_run_load(const char *path, struct saved_run *a,
+                                  struct saved_run_error *error);
 void saved_run_free(struct saved_run *a);
 
 /* Copies format, build and node from the line "raftsim-bytes 3 BUILD NODE\n" at the front, and returns the

@@ -19,6 +19,6 @@ struct trial_phase {
 
 bool trial_phase_is_due(const struct cluster *c);
 /* Includes the setup phase. Returns false if the run has ended. */
-bool trial_phase_run(struct trial_phase *);
+[[nodiscard]] bool trial_phase_run(struct trial_phase *);
 
 #endif

@@ -74,16 +74,16 @@ enum detect_trial_state {
 };
 
 /* Creates a free slot. Returns false, with os_error set, on failure. */
-bool detect_trial_new(struct detect_trial *t);
+[[nodiscard]] bool detect_trial_new(struct detect_trial *t);
 /* Also stops a running trial. */
 void detect_trial_free(struct detect_trial *t);
 
 /* Starts a trial. Its number determines its seeds, and must be unique within the experiment. With
  * has_client, a profile continues until a client check fires. Returns false, with os_error set, on
  * failure. */
-bool detect_trial_start(struct detect_trial *t, const struct detect_experiment *experiment,
-                        uint32_t number, struct detect_sample samples[ORACLE_COUNT],
-                        bool has_client);
+[[nodiscard]] bool detect_trial_start(struct detect_trial *t,
+                                      const struct detect_experiment *experiment, uint32_t number,
+                                      struct detect_sample samples[ORACLE_COUNT], bool has_client);
 /* Does not block. REQUIRES: the slot is not free. */
 enum detect_trial_state detect_trial_poll(struct detect_trial *t);
 

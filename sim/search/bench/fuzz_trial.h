@@ -14,7 +14,8 @@ struct fuzz_trial {
 };
 
 /* Returns false, with os_error set, on failure. Call fuzz_trial_stop() in either case. */
-bool fuzz_trial_start(struct fuzz_trial *t, const struct campaign *campaign, uint32_t seed);
+[[nodiscard]] bool fuzz_trial_start(struct fuzz_trial *t, const struct campaign *campaign,
+                                    uint32_t seed);
 /* Returns true while no fuzzer has exited. Does not block. */
 bool fuzz_trial_poll(struct fuzz_trial *t);
 /* Kills both fuzzers and removes the directory. */

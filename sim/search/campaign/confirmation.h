@@ -11,11 +11,11 @@
 constexpr int CONFIRMATION_TEXT_SIZE = OUTCOME_SIGNATURE_MAX + 200;
 
 /* False if each of the jobs needs a process of its own. Those without a scenario do not count. */
-bool jobs_share_process(const struct job *jobs, size_t count);
+[[nodiscard]] bool jobs_share_process(const struct job *jobs, size_t count);
 
 /* For `repeats` of a worker pool. Returns true if the job has failed, and notes that in the empty result of its repetition. */
-bool confirmation_begin(const struct job *job, const struct job_result *first,
-                        struct job_result *repetition);
+[[nodiscard]] bool confirmation_begin(const struct job *job, const struct job_result *first,
+                                      struct job_result *repetition);
 /* Returns true if the job has first failed in a way that its result does not confirm. `out` then gets a sentence about that. */
 bool confirmation_has_failed(const struct job *job, const struct job_result *result,
                              char out[CONFIRMATION_TEXT_SIZE]);

@@ -104,7 +104,7 @@ void job_run_in_child(const struct job *job, struct job_result *out);
 void job_record_crash(const struct subprocess *child, struct job_result *r);
 
 /* Runs a job to its end, and again if it is killed from outside. Returns false after Ctrl-C, or with os_error set. */
-bool job_run(const struct job *job, struct job_result *out);
+[[nodiscard]] bool job_run(const struct job *job, struct job_result *out);
 /* The same with a result in shared memory, which an observer may read while the job runs. */
 bool job_run_shared(const struct job *job, struct job_result *shared);
 

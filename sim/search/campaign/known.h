@@ -65,7 +65,7 @@ struct known_list {
 
 /* Returns false, with "PATH:LINE: cause" in `error`, if the file is unreadable or malformed. The
  * caller frees the list in either case. */
-bool known_load(struct known_list *list, const char *path, struct text *error);
+[[nodiscard]] bool known_load(struct known_list *list, const char *path, struct text *error);
 void known_free(struct known_list *list);
 
 /* Returns the entry with that name, which is added if it is new; nullptr: the list is full. */

@@ -31,10 +31,10 @@ struct conditions {
 };
 
 /* Parses a list that commas separate. Returns false, with the cause in `error`, if it is invalid. */
-bool conditions_parse(const char *text, struct conditions *out, struct text *error);
+[[nodiscard]] bool conditions_parse(const char *text, struct conditions *out, struct text *error);
 /* Returns false, with the cause in `error`, if one names an option or a value that the node lacks. */
-bool conditions_fit_node(const struct conditions *conditions, const struct node_impl *impl,
-                         struct text *error);
+[[nodiscard]] bool conditions_fit_node(const struct conditions *conditions,
+                                       const struct node_impl *impl, struct text *error);
 void conditions_print(const struct conditions *conditions, struct text *out);
 
 /* Returns the first condition that does not hold, or nullptr. None holds in unknown circumstances. */

@@ -10,7 +10,7 @@
 
 /* Reads and adds up the files. The verdict lists all that is missing or wrong. Returns false if the
  * files are not from one campaign. If no file has a summary, only the findings are valid. */
-bool merge_read(struct merge *m, const struct merge_input *input);
+[[nodiscard]] bool merge_read(struct merge *m, const struct merge_input *input);
 void merge_free(struct merge *m);
 
 /* True if the shards ran with --base. Their findings then count only after differential_merge(). */

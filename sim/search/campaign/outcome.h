@@ -60,7 +60,7 @@ struct outcome_origin {
 };
 
 /* Sets the kind from the result of a completed run. Returns false if the run passed. */
-bool outcome_classify(struct outcome *outcome);
+[[nodiscard]] bool outcome_classify(struct outcome *outcome);
 
 /* Returns the end of the run, which is a finding if it has failed. */
 struct run_end outcome_run_end(const struct outcome *run, bool has_failed);
@@ -70,7 +70,7 @@ bool run_end_equals(const struct run_end *a, const struct run_end *b);
 void outcome_diverge(struct outcome *first, bool has_failed, const struct outcome *second,
                      bool has_second_failed);
 /* Returns false unless the finding is a divergence in which a run failed. `out` gets that failure. */
-bool outcome_original(const struct outcome *outcome, struct outcome *out);
+[[nodiscard]] bool outcome_original(const struct outcome *outcome, struct outcome *out);
 
 enum exit_code exit_code_of(const struct outcome *outcome);
 /* Returns the name of its kind, but for an early warning that of violation_verdict(). */

@@ -38,6 +38,6 @@ double recovery_times_median(const struct recovery_times *r);
 /* Writes the member "recovery". */
 void recovery_times_put(struct json_writer *w, const struct recovery_times *r);
 /* Adds what such a member holds; it may be nullptr. Returns false if it is malformed. */
-bool recovery_times_add_json(struct recovery_times *sum, struct json_object *member);
+[[nodiscard]] bool recovery_times_add_json(struct recovery_times *sum, struct json_object *member);
 
 #endif

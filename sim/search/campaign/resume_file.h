@@ -24,7 +24,7 @@ struct resume_file {
 void resume_at(struct campaign *c, uint64_t first);
 
 /* Shifts them so that they follow those of the previous run. */
-bool resume_file_begin(struct resume_file *f, const char *path, struct campaign *c);
+[[nodiscard]] bool resume_file_begin(struct resume_file *f, const char *path, struct campaign *c);
 /* Saves the first seed that has no result, and releases the lock. */
 bool resume_file_end(struct resume_file *f, const struct campaign_result *result);
 

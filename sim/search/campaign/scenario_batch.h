@@ -33,6 +33,6 @@ struct scenario_batch {
 };
 
 /* Returns false, with os_error set, on failure. Stops early when interrupt_signal is set. */
-bool scenario_batch_run(struct scenario_batch *pool);
+[[nodiscard]] bool scenario_batch_run(struct scenario_batch *pool);
 
 #endif

@@ -25,7 +25,7 @@ uint64_t seed_list_at(const struct seed_list *list, uint64_t position);
 /* Returns the seeds from position `begin` up to, but without, `end`. */
 struct seed_list seed_list_slice(const struct seed_list *list, uint64_t begin, uint64_t end);
 
-bool seed_list_parse(const char *text, struct seed_list *out);
+[[nodiscard]] bool seed_list_parse(const char *text, struct seed_list *out);
 void seed_list_print(const struct seed_list *list, struct text *out);
 
 #endif

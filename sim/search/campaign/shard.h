@@ -9,6 +9,6 @@
 
 /* Shards count from 1. Returns false if the variables are missing, incomplete or contradictory;
  * `problem` then names them. */
-bool shard_find(uint32_t *shard, uint32_t *shards, struct text *problem);
+[[nodiscard]] bool shard_find(uint32_t *shard, uint32_t *shards, struct text *problem);
 
 #endif

@@ -73,7 +73,7 @@ void slice_explain(const struct campaign *campaign, const struct slice *slice, u
 
 /* Advances to the next seed, or returns false if none needs to run. `finding` is that of the
  * current seed, or nullptr. */
-bool slice_advance(const struct campaign *campaign, struct slice *slice,
-                   const struct outcome *outcome);
+[[nodiscard]] bool slice_advance(const struct campaign *campaign, struct slice *slice,
+                                 const struct outcome *outcome);
 
 #endif

@@ -8,7 +8,7 @@
 
 /* Like subprocess_start(), for a child that calls nodes or state machines: it is confined
  * (confine.h), and libraries that do not survive a fork are reloaded first. */
-bool supervisor_start(struct subprocess *p);
+[[nodiscard]] bool supervisor_start(struct subprocess *p);
 
 /* In the child: creates a simulator that drives the heartbeat and records each call of a node in
  * `place`, which is zeroed shared memory or nullptr. Calls subprocess_fail() if memory is exhausted. */

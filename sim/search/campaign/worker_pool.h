@@ -81,7 +81,7 @@ struct worker_pool {
 };
 
 /* Returns false, with os_error set, on failure. */
-bool worker_pool_run(const struct worker_pool *pool);
+[[nodiscard]] bool worker_pool_run(const struct worker_pool *pool);
 /* Gives kept workers a second to finish their cancelled tasks, and ends them. */
 void worker_set_close(struct worker_set *set);
 

@@ -22,6 +22,7 @@ struct base_replay_result {
 };
 
 /* Returns false after Ctrl-C, or with os_error set. */
-bool base_replay_run(const struct base_replay *replay, struct base_replay_result *out);
+[[nodiscard]] bool base_replay_run(const struct base_replay *replay,
+                                   struct base_replay_result *out);
 
 #endif

@@ -9,8 +9,8 @@
 #include "search/campaign/campaign_parameters.h"
 
 /* Every run gets the options that the node had in that seed. Adds its work, as in trial.h, to `work`. Returns false after Ctrl-C, or with os_error set. */
-bool base_search_run(const struct campaign *base, uint64_t seed,
-                     const struct option_values *options, const char *signature, bool *is_found,
-                     uint64_t *work);
+[[nodiscard]] bool base_search_run(const struct campaign *base, uint64_t seed,
+                                   const struct option_values *options, const char *signature,
+                                   bool *is_found, uint64_t *work);
 
 #endif

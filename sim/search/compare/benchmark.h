@@ -57,7 +57,8 @@ struct benchmark_figures {
 };
 
 /* Runs the wanted seeds that have not run yet. Returns false after Ctrl-C, or with os_error set. */
-bool benchmarks_run(const struct campaign *c, struct benchmark benchmarks[BENCHMARK_COUNT]);
+[[nodiscard]] bool benchmarks_run(const struct campaign *c,
+                                  struct benchmark benchmarks[BENCHMARK_COUNT]);
 struct benchmark_figures benchmark_figures(const struct benchmark *b);
 
 /* The timeouts with which a node runs the benchmarks. */

@@ -9,6 +9,7 @@ struct json_object;
 
 void benchmark_pairs_put(struct json_writer *w, const struct benchmark_pairs *pairs);
 /* Adds what such a member holds; it may be nullptr. Returns false if it is malformed. */
-bool benchmark_pairs_add_json(struct benchmark_pairs *pairs, struct json_object *member);
+[[nodiscard]] bool benchmark_pairs_add_json(struct benchmark_pairs *pairs,
+                                            struct json_object *member);
 
 #endif

@@ -214,11 +214,12 @@ static bool run_rounds(const struct campaign *node, const struct campaign *base,
     return true;
 }
 
+constexpr int STOPPED_SEEDS_MAX = 8;
+
 bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base, uint64_t seeds,
                          bool is_stopped, const char *const *old_signatures,
                          struct benchmark_pairs *out) {
     /* A node with a new bug may run each benchmark to its limit, and its job has already failed. */
-    static constexpr int STOPPED_SEEDS_MAX = 8;
     struct benchmark_builds *b = exit_if_null(calloc(1, sizeof *b));
     b->seeds_max = is_stopped ? STOPPED_SEEDS_MAX : BENCHMARK_SEEDS_MAX;
     b->node.timing = benchmark_timing(node->impl);

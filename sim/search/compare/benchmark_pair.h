@@ -47,8 +47,9 @@ void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
                           struct benchmark_pair *out);
 /* Runs the benchmarks of the campaign's shard, which has run that many seeds, and which a finding may have
  * stopped. Returns false after Ctrl-C, or with os_error set. */
-bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base, uint64_t seeds,
-                         bool is_stopped, const char *const *old_signatures,
-                         struct benchmark_pairs *out);
+[[nodiscard]] bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base,
+                                       uint64_t seeds, bool is_stopped,
+                                       const char *const *old_signatures,
+                                       struct benchmark_pairs *out);
 
 #endif

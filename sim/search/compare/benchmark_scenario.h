@@ -14,8 +14,8 @@ constexpr int BENCHMARK_LIMIT_TIMEOUTS = 200;
 
 /* With `is_checked`, the scenario has the campaign's checks of safety. Otherwise only a panic or a crash fails it.
  * Returns false if the settings of the campaign conflict with the benchmark. Otherwise the caller frees `out`. */
-bool benchmark_scenario(const struct campaign *c, size_t index, uint64_t seed, bool is_checked,
-                        struct scenario *out);
+[[nodiscard]] bool benchmark_scenario(const struct campaign *c, size_t index, uint64_t seed,
+                                      bool is_checked, struct scenario *out);
 /* Returns the index of the statement at which the measurement begins. */
 size_t benchmark_first_measured(const struct scenario *s);
 

@@ -10,6 +10,6 @@ struct json_object;
 /* Writes the member "base". */
 void differential_put(struct json_writer *w, const struct differential *d);
 /* Adds the counts of such a member. Returns false if it is malformed. */
-bool differential_add_json(struct differential *d, struct json_object *member);
+[[nodiscard]] bool differential_add_json(struct differential *d, struct json_object *member);
 
 #endif

@@ -8,6 +8,6 @@
 
 /* Adds up the shards. The merge keeps only the findings that are still new, and its verdict gets them.
  * Returns false, with an error in that verdict, if the input cannot be used. */
-bool differential_merge(struct differential *d, struct merge *m);
+[[nodiscard]] bool differential_merge(struct differential *d, struct merge *m);
 
 #endif

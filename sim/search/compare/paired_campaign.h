@@ -50,7 +50,7 @@ struct paired_campaign {
 /* Runs up to that many more seeds. A hang of the node is the last one, unless the base has hung too, or the
  * campaign has keep_going. Returns false if the campaign cannot continue; the result says why.
  * Of an interrupted batch, the seeds that the node has finished count, but their findings do not. */
-bool paired_campaign_run(struct paired_campaign *s, uint64_t seeds);
+[[nodiscard]] bool paired_campaign_run(struct paired_campaign *s, uint64_t seeds);
 /* Corrects an occurrence of the node after its seed has run again. nullptr: the run has passed. */
 void paired_campaign_correct(struct paired_campaign *s, struct occurrence *o,
                              const struct outcome *actual);

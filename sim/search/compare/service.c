@@ -67,10 +67,11 @@ static double time_limit(const struct service_comparison *c) {
            losses(c) * (double)c->timing->election_us_max;
 }
 
+constexpr int PACKETS_FACTOR = 4;
+
 /* A leader may send again what a member has not acknowledged, which adds more bytes than packets. A longer run also has more
  * heartbeats, and a cluster of five has twice as many as the idle one of three. */
 static double traffic_limit(const struct service_comparison *c) {
-    static constexpr int PACKETS_FACTOR = 4;
     constexpr int BYTES_FACTOR = 10;
     const struct benchmark_run *idle = typical_run(&c->benchmarks[BENCHMARK_IDLE], c->figure);
     if (idle == nullptr) return INFINITY;

@@ -25,7 +25,8 @@ struct service_result {
 
 /* Both return false after Ctrl-C, or with os_error set. The first also runs any other seeds that are wanted, and leaves out the
  * conditions of an activity that not even a healthy cluster completes. The second needs the runs of the first. */
-bool service_run_cells(const struct campaign *c, struct benchmark benchmarks[BENCHMARK_COUNT]);
+[[nodiscard]] bool service_run_cells(const struct campaign *c,
+                                     struct benchmark benchmarks[BENCHMARK_COUNT]);
 bool service_find_poor(const struct campaign *c, struct benchmark benchmarks[BENCHMARK_COUNT],
                        struct service_result *out);
 

@@ -28,7 +28,7 @@ struct activity {
 };
 
 /* Runs the job with this observer. Returns false after Ctrl-C, or with os_error set. */
-bool activity_of_job(struct job job, struct job_result *result, struct activity *out);
+[[nodiscard]] bool activity_of_job(struct job job, struct job_result *result, struct activity *out);
 
 /* Jobs that run several at a time. Whoever gets a result must ask confirmation_has_failed(). */
 struct job_series {

@@ -11,6 +11,6 @@
 
 /* Sets the hint of a failed test, if there is evidence for one. Returns false after Ctrl-C, or with
  * os_error set. */
-bool diagnosis_add_hint(struct node_test *test);
+[[nodiscard]] bool diagnosis_add_hint(struct node_test *test);
 
 #endif

@@ -47,7 +47,7 @@ __attribute__((format(printf, 3, 4))) static void fail(struct test_context *s, c
 static void record_activity(struct test_context *s, const char *what, uint64_t operation,
                             bool is_query) {
     char text[REQUEST_NOTATION_SIZE];
-    replicas_text(s->replicas, operation, is_query, text);
+    (void)replicas_text(s->replicas, operation, is_query, text);
     snprintf(s->activity, sizeof s->activity, "%s \"%.150s\"", what, text);
     s->progress.heartbeat++;
 }

@@ -30,7 +30,9 @@ struct machine_test_result {
 const char *machine_test_missing(const struct machine_test *test, const struct machine_impl *impl,
                                  const struct machine_impl *model);
 /* Returns false after Ctrl-C, or with os_error set. */
-bool machine_test_run(const struct machine_test *test, const struct machine_impl *impl,
-                      const struct machine_impl *model, struct machine_test_result *out);
+[[nodiscard]] bool machine_test_run(const struct machine_test *test,
+                                    const struct machine_impl *impl,
+                                    const struct machine_impl *model,
+                                    struct machine_test_result *out);
 
 #endif

@@ -44,7 +44,7 @@ uint32_t proposal_capabilities(void);
 
 /* The node must be one of host.h. Returns false after Ctrl-C, or with os_error set. In either case the
  * caller frees the proposal. */
-bool proposal_find(const struct trial_setup *setup, struct proposal *out);
+[[nodiscard]] bool proposal_find(const struct trial_setup *setup, struct proposal *out);
 void proposal_free(struct proposal *p);
 
 #endif

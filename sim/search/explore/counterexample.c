@@ -78,7 +78,8 @@ static void add_steps(struct explorer *x, const struct explore_step *steps, uint
         struct transition transition = explore_transition(x, &steps[i]);
         add_transition_text(s, simulator->cluster, &transition);
         if (i + 1 < count)
-            transition_perform(simulator, &transition); /* The last one may end the process. */
+            (void)transition_perform(simulator,
+                                     &transition); /* The last one may end the process. */
     }
 }
 

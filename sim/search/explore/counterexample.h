@@ -19,7 +19,8 @@ struct outcome counterexample_finding(const struct explorer *x, const struct clu
 void counterexample_add(struct explorer *x, struct scenario *s);
 /* Calls counterexample_add(), and writes the scenario to a file, as a kept test unless a node hangs. `text` receives
  * the content, or nullptr, which the caller frees even after a failure. */
-bool counterexample_save(struct explorer *x, const struct outcome *outcome, struct scenario *s,
-                         const char *path, char **text, struct store_error *error);
+[[nodiscard]] bool counterexample_save(struct explorer *x, const struct outcome *outcome,
+                                       struct scenario *s, const char *path, char **text,
+                                       struct store_error *error);
 
 #endif

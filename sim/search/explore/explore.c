@@ -172,7 +172,7 @@ size_t explore_memory(const struct explorer *x) {
 uint32_t explore_count_without_packets(const struct explorer *x) {
     const struct state_codec *s = &x->cache.codec;
     struct state_set distinct;
-    state_set_begin(&distinct, s->nodes);
+    (void)state_set_begin(&distinct, s->nodes);
     for (uint32_t i = 0; i < x->states.count && !distinct.has_failed;) {
         uint32_t words[SLICE_STATES][1 + STATE_SIZE_MAX], count = 0;
         const uint32_t *items[SLICE_STATES];

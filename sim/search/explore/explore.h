@@ -80,8 +80,8 @@ struct explorer {
 
 /* The simulator's cluster is the initial state: see state_codec_begin(). Returns false if memory
  * runs out. */
-bool explore_begin(struct explorer *x, struct simulator *simulator, const struct bounds *bounds,
-                   bool is_symmetric);
+[[nodiscard]] bool explore_begin(struct explorer *x, struct simulator *simulator,
+                                 const struct bounds *bounds, bool is_symmetric);
 void explore_free(struct explorer *x);
 
 /* Reserves room for that many more states, whose parts and inboxes are interned already. */

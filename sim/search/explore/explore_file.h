@@ -15,12 +15,12 @@
 char *explore_describe(const struct explorer *x, const struct scenario *start);
 
 /* REQUIRES: explore_run() has ended without a failure. */
-bool explore_save(const struct explorer *x, const char *about, const char *path,
-                  struct store_error *error);
+[[nodiscard]] bool explore_save(const struct explorer *x, const char *about, const char *path,
+                                struct store_error *error);
 /* Resumes the saved search in `x`, which has begun but not run. Returns false if the file is
  * corrupt or belongs to another search, in which case the error names the first line that
  * differs. */
-bool explore_load(struct explorer *x, const char *about, const char *path,
-                  struct store_error *error);
+[[nodiscard]] bool explore_load(struct explorer *x, const char *about, const char *path,
+                                struct store_error *error);
 
 #endif

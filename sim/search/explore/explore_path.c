@@ -12,12 +12,12 @@ static bool leads_to(struct explorer *x, const struct state *from, uint32_t to, 
     uint32_t candidate[1 + STATE_SIZE_MAX];
     struct step_result *o = (struct step_result *)(void *)words;
     struct state *state = candidate_state(candidate);
-    state_codec_perform(&x->cache.codec, from, id, step, o);
+    (void)state_codec_perform(&x->cache.codec, from, id, step, o);
     if (o->scope == OUTCOME_NONE) return false;
     memcpy(state, from, x->states.state_size * sizeof candidate[0]);
     state->nodes[id - 1].inbox = inbox;
     if (step->is_duplicated) state->used += bound_units[BOUND_DUPLICATES];
-    successor_apply(&x->cache.codec, o, state);
+    (void)successor_apply(&x->cache.codec, o, state);
     candidate_hash(&x->states, candidate);
     return state_set_find(&x->states, candidate) == to;
 }

@@ -18,7 +18,7 @@ struct inboxes {
 };
 
 /* Creates an empty inbox for each node. Returns false if memory runs out. */
-bool inboxes_begin(struct inboxes *b, uint32_t nodes);
+[[nodiscard]] bool inboxes_begin(struct inboxes *b, uint32_t nodes);
 void inboxes_free(struct inboxes *b);
 size_t inboxes_memory(const struct inboxes *b);    /* Bytes in use. */
 bool inboxes_have_failed(const struct inboxes *b); /* No memory. */

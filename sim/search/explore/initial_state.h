@@ -7,11 +7,12 @@
 #include "run/seed/run.h"
 
 /* Writes the scenario of a new cluster. Returns false if it cannot name the implementation. */
-bool initial_state_new(const struct simulator *s, uint32_t nodes, struct scenario *out);
+[[nodiscard]] bool initial_state_new(const struct simulator *s, uint32_t nodes,
+                                     struct scenario *out);
 /* Records a scenario of either mode, so that nothing in it happens by itself, and restricts the
  * simulator to its checks. Returns false if it fails. The caller frees `out` in any case. */
-bool initial_state_record(struct simulator *s, const struct scenario *scenario,
-                          struct scenario *out);
+[[nodiscard]] bool initial_state_record(struct simulator *s, const struct scenario *scenario,
+                                        struct scenario *out);
 
 enum initial_state_outcome {
     INITIAL_STATE_REACHED,

@@ -17,7 +17,7 @@ struct intern_table {
 };
 
 /* Returns false if memory runs out. */
-bool intern_begin(struct intern_table *s);
+[[nodiscard]] bool intern_begin(struct intern_table *s);
 void intern_free(struct intern_table *s);
 size_t intern_memory(const struct intern_table *s); /* Bytes in use. */
 

@@ -89,8 +89,9 @@ static inline struct part_info *part_info(const struct state_codec *s, uint32_t 
 
 /* Encodes the initial state into `out`. It is that of the simulator's cluster, which must be in
  * mode manual. Returns false if memory runs out. */
-bool state_codec_begin(struct state_codec *s, struct simulator *simulator,
-                       const struct bounds *bounds, bool is_symmetric, struct state *out);
+[[nodiscard]] bool state_codec_begin(struct state_codec *s, struct simulator *simulator,
+                                     const struct bounds *bounds, bool is_symmetric,
+                                     struct state *out);
 void state_codec_free(struct state_codec *s);
 size_t state_codec_memory(const struct state_codec *s);                  /* Bytes. */
 static inline bool state_codec_has_failed(const struct state_codec *s) { /* No memory. */
@@ -112,8 +113,8 @@ uint32_t state_codec_enabled(struct state_codec *s, const struct state *from, no
                              struct transition transitions[TRANSITIONS_MAX]);
 /* Performs one step of that node. `out` has room for STEP_RESULT_SIZE_MAX words. Returns false if a
  * check has fired or the checks are undecided; the simulator shows which. */
-bool state_codec_perform(struct state_codec *s, const struct state *from, node_id id,
-                         const struct explore_step *step, struct step_result *out);
+[[nodiscard]] bool state_codec_perform(struct state_codec *s, const struct state *from, node_id id,
+                                       const struct explore_step *step, struct step_result *out);
 
 /* Returns the world without the leaders of terms in which none of these nodes can still be
  * elected. */

@@ -76,7 +76,7 @@ struct state_set {
 constexpr int STATE_FIRST = 1; /* The state that was added first. */
 
 /* Returns false if memory runs out. */
-bool state_set_begin(struct state_set *s, uint32_t nodes);
+[[nodiscard]] bool state_set_begin(struct state_set *s, uint32_t nodes);
 void state_set_free(struct state_set *s);
 size_t state_set_memory(const struct state_set *s); /* Bytes in use. */
 /* The bytes by which the hash table may grow for a list of so many states. */

@@ -19,10 +19,11 @@ void successors_look_up(const struct transition_cache *p, const struct state_set
 
 /* Performs and caches the missing transitions of a state. Returns false if a check has fired or is
  * undecided, or if memory runs out. */
-bool successors_compute(struct transition_cache *p, const struct state *s);
+[[nodiscard]] bool successors_compute(struct transition_cache *p, const struct state *s);
 
 /* Applies the outcome to the state, except for the delivered packet and the sleep set. Returns
  * false if memory runs out. */
-bool successor_apply(struct state_codec *codec, const struct step_result *o, struct state *to);
+[[nodiscard]] bool successor_apply(struct state_codec *codec, const struct step_result *o,
+                                   struct state *to);
 
 #endif

@@ -68,6 +68,6 @@ uint32_t transition_actions(const struct transition *transition,
 
 /* Performs the transition, and runs the checks. A packet is identified by its slot. Returns false
  * if the transition is not enabled, or if a check has fired. */
-bool transition_perform(struct simulator *s, const struct transition *transition);
+[[nodiscard]] bool transition_perform(struct simulator *s, const struct transition *transition);
 
 #endif

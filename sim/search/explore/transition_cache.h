@@ -24,8 +24,9 @@ struct transition_cache {
 };
 
 /* As state_codec_begin(). */
-bool transition_cache_begin(struct transition_cache *p, struct simulator *simulator,
-                            const struct bounds *bounds, bool is_symmetric, struct state *out);
+[[nodiscard]] bool transition_cache_begin(struct transition_cache *p, struct simulator *simulator,
+                                          const struct bounds *bounds, bool is_symmetric,
+                                          struct state *out);
 void transition_cache_free(struct transition_cache *p);
 size_t transition_cache_memory(const struct transition_cache *p);   /* Bytes. */
 bool transition_cache_has_failed(const struct transition_cache *p); /* There was no memory. */

@@ -35,7 +35,7 @@ static inline bool u32_equal(const void *a, const void *b, size_t count) {
 
 /* Doubles an open-addressing hash table. A slot has the hash of its key in the upper 32 bits, and
  * is 0 if free. Returns false, and leaves the table unchanged, if memory runs out. */
-bool slots_double(uint64_t **slots, size_t *slot_count);
+[[nodiscard]] bool slots_double(uint64_t **slots, size_t *slot_count);
 
 /* The acquire load ensures that a thread which sees a slot in use also sees its entry. */
 static inline uint64_t slot_load(const uint64_t *slots, size_t slot_count, size_t position) {
@@ -85,7 +85,7 @@ struct u32_map {
 };
 
 /* Returns false if memory runs out. */
-bool u32_map_begin(struct u32_map *m, size_t key_size);
+[[nodiscard]] bool u32_map_begin(struct u32_map *m, size_t key_size);
 void u32_map_free(struct u32_map *m);
 size_t u32_map_memory(const struct u32_map *m); /* Bytes in use. */
 

@@ -13,7 +13,7 @@
 
 /* Links the inputs in the directory itself into `choices`, and counts them. Returns false, with errno
  * set, if one cannot be linked. */
-bool corpus_adopt(const char *directory, uint32_t *count);
+[[nodiscard]] bool corpus_adopt(const char *directory, uint32_t *count);
 /* Removes the inputs that are copies of the file `failing`, because a fuzzer that restarts would fail
  * at them again. One that the user has named is moved beside that file. Returns true if there was one. */
 bool corpus_remove_copies(const char *directory, const char *failing);

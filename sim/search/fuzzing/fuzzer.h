@@ -87,7 +87,7 @@ bool fuzzer_has_targets(void);
 bool fuzzer_is_built(void);
 
 /* Creates the directories and starts the target, which has no time limit. Returns false, with os_error set, on failure. */
-bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options);
+[[nodiscard]] bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options);
 /* Parses new output without blocking, up to a finding after which the fuzzer has continued. Returns false
  * once it has ended, and all its output is parsed. */
 bool fuzzer_poll(struct fuzzer *f);

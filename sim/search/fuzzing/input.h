@@ -25,7 +25,8 @@ enum {
 /* Writes the request of a campaign. Equal options in any order give equal text. */
 void input_request_format(const struct campaign *campaign, char out[INPUT_REQUEST_SIZE]);
 /* Creates the default campaign of a node with that request. Returns false if it is malformed. */
-bool input_request_parse(const char *request, const struct node_impl *impl, struct campaign *out);
+[[nodiscard]] bool input_request_parse(const char *request, const struct node_impl *impl,
+                                       struct campaign *out);
 
 void input_plan_read(const uint8_t *bytes, size_t size, struct plan *out);
 /* Returns the number of bytes. */
@@ -40,7 +41,8 @@ struct input {
 };
 
 /* Splits what follows the first line. Returns false if the line of the request is missing. */
-bool input_split(uint32_t version, const uint8_t *bytes, size_t size, struct input *out);
+[[nodiscard]] bool input_split(uint32_t version, const uint8_t *bytes, size_t size,
+                               struct input *out);
 /* Sets up the run of an input; `record` may be nullptr. Returns nullptr, or why there is no such run. */
 const char *input_draw(const struct input *input, const struct node_impl *impl,
                        struct choice_list *record, struct cluster_config *config,

@@ -13,8 +13,8 @@ char *near_corpus_read(const char *path, FILE *errors);
 const char *near_corpus_missing(const char *input, const struct campaign *campaign, bool is_named);
 
 /* These return false, with os_error set, if an input cannot be written. */
-bool near_corpus_add(const char *corpus, const char *input);
+[[nodiscard]] bool near_corpus_add(const char *corpus, const char *input);
 /* Adds the scenarios that come with raftsim, as far as they fit. */
-bool near_corpus_add_bundled(const char *corpus, const struct campaign *campaign);
+[[nodiscard]] bool near_corpus_add_bundled(const char *corpus, const struct campaign *campaign);
 
 #endif

@@ -52,10 +52,11 @@ static bool can_arrive(const struct cluster *c, uint32_t slot) {
     return c->processes[p->target].is_alive && !network_is_cut(&c->network, p->source, p->target);
 }
 
+constexpr int ARRIVING_WEIGHT = 8;
+
 /* Returns a slot, or 0 if no packet is in flight. Packets pile up for a node that is down, but seldom matter. */
 static uint32_t draw_packet(const struct near_run *r, uint64_t *random) {
     const struct network *n = &r->cluster->network;
-    static constexpr int ARRIVING_WEIGHT = 8;
     uint32_t drawn = 0, sum = 0;
     if (r->next_slot != 0 && n->packets[r->next_slot].order != 0 && one_in(random, 2))
         return r->next_slot;

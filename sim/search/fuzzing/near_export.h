@@ -11,8 +11,8 @@ struct near_export {
 };
 
 /* Runs in a child process, which the node may end. Returns false after Ctrl-C, or with os_error set. */
-bool near_export(struct near_start *start, const struct near_edits *edits,
-                 const struct campaign *campaign, const struct ignored *ignored,
-                 struct near_export *out);
+[[nodiscard]] bool near_export(struct near_start *start, const struct near_edits *edits,
+                               const struct campaign *campaign, const struct ignored *ignored,
+                               struct near_export *out);
 
 #endif

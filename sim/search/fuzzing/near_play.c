@@ -24,7 +24,8 @@ static void add_seeds(struct near_run *r) {
         text_add(r->changes, "with the random numbers of seed %" PRIu64 "\n", seed);
     char line[48];
     snprintf(line, sizeof line, "set node-seed %" PRIu64, seed);
-    if (r->cluster->impl->is_strict) scenario_parse_line(s, line, &(struct scenario_error){0});
+    if (r->cluster->impl->is_strict)
+        (void)scenario_parse_line(s, line, &(struct scenario_error){0});
 }
 
 static bool sets_first_clock(const struct statement *s) {

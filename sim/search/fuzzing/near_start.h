@@ -24,8 +24,8 @@ struct near_start {
 /* Returns false if the text is no scenario. Unless the user has named it, a start fits only if its faults
  * are within the fault model of every Raft, and if it has a size that --nodes allows. Such a start also
  * loses its lines `check NAME`, which would disable the other checks and turn a suspect into a violation. */
-bool near_start_open(struct near_start *start, const char *text, size_t size,
-                     const struct campaign *campaign, bool is_named);
+[[nodiscard]] bool near_start_open(struct near_start *start, const char *text, size_t size,
+                                   const struct campaign *campaign, bool is_named);
 void near_start_close(struct near_start *start);
 
 #endif

@@ -6,6 +6,6 @@
 #include "search/campaign/campaign_parameters.h"
 
 /* Returns false after printing why the node does not fit --set or --nodes. */
-bool asked_settings_check(const struct campaign *c);
+[[nodiscard]] bool asked_settings_check(const struct campaign *c);
 
 #endif

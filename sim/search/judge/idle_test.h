@@ -6,6 +6,6 @@
 #include "search/triage/common_options.h"
 
 /* Adds the result to the verdict. Returns false after Ctrl-C, or with os_error set. */
-bool idle_test_run(const struct common_options *, struct verdict *);
+[[nodiscard]] bool idle_test_run(const struct common_options *, struct verdict *);
 
 #endif

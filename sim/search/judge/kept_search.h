@@ -17,8 +17,9 @@ struct kept_claim {
     const struct job *job;
     struct batch_result result;
 
-    uint64_t seeds;          /* Those of the campaign that have passed. */
-    const char *missed_case; /* What its rule judges, if its own runs had no such case; or nullptr. */
+    uint64_t seeds; /* Those of the campaign that have passed. */
+    const char
+        *missed_case; /* What its rule judges, if its own runs had no such case; or nullptr. */
     struct job_result *failure; /* Owned. */
     bool is_decided;
 };
@@ -29,7 +30,8 @@ bool kept_search_is_needed(const struct common_options *o, const struct job *job
 
 /* Decides each claim. Every finding of a campaign is shown, and reaches the verdict, whatever its signature. Returns false after
  * Ctrl-C, or with os_error set. */
-bool kept_search_run(const struct common_options *o, struct kept_claim *claims, size_t count,
-                     const struct finding_printer *printer, struct verdict *verdict);
+[[nodiscard]] bool kept_search_run(const struct common_options *o, struct kept_claim *claims,
+                                   size_t count, const struct finding_printer *printer,
+                                   struct verdict *verdict);
 
 #endif

@@ -38,6 +38,6 @@ struct node_check {
 void node_check_conformance(struct node_check *c);
 void node_check_known_bugs(struct node_check *c);
 /* The node must be one of host.h. Returns false if the search has not ended. The caller frees the proposal in either case. */
-bool node_check_propose(struct node_check *c, struct proposal *out);
+[[nodiscard]] bool node_check_propose(struct node_check *c, struct proposal *out);
 
 #endif

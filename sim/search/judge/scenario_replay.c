@@ -247,7 +247,7 @@ static void trace_harm(struct scenario_replay *s, const struct job *job,
     past.trace = &s->tracing.trace;
     s->tracing.trace.is_resumed = s->tracing.ring == nullptr;
     if (s->tracing.trace.is_resumed) s->tracing.trace.from = failure->play.steps;
-    job_run(&past, &end);
+    (void)job_run(&past, &end);
 }
 
 static void on_finished(void *context, size_t job, const struct batch_result *played) {

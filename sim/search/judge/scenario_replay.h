@@ -23,7 +23,9 @@ struct scenario_printer {
 };
 
 /* Concludes the verdict, and counts the runs. Returns false if the command line is wrong, which the verdict then says. */
-bool scenario_replay_run(const struct common_options *o, const struct scenario_options *own,
-                         const struct scenario_printer *printer, struct verdict *v, uint64_t *runs);
+[[nodiscard]] bool scenario_replay_run(const struct common_options *o,
+                                       const struct scenario_options *own,
+                                       const struct scenario_printer *printer, struct verdict *v,
+                                       uint64_t *runs);
 
 #endif

@@ -7,8 +7,8 @@
 
 /* Returns false if no seed should run. The verdict or the result then has the error. Sets the watcher's
  * `begins_with_trial`. */
-bool server_trial_run(const struct campaign *, struct campaign_watcher *, struct verdict *,
-                      struct campaign_result *);
+[[nodiscard]] bool server_trial_run(const struct campaign *, struct campaign_watcher *,
+                                    struct verdict *, struct campaign_result *);
 /* Adds an error if the campaign has not repeated the failure of its trial. */
 void server_trial_conclude(const struct campaign_watcher *, const struct campaign_result *,
                            struct verdict *);

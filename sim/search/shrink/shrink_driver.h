@@ -29,9 +29,9 @@ struct shrink_result {
 
 /* Runs the child to its end, and calls `progress` with the intermediate result several times a
  * second. Returns false, with os_error set, if the child cannot be started. */
-bool shrink_driver_run(const struct shrink_input *input,
-                       void (*progress)(void *context, const struct shrink_result *), void *context,
-                       struct shrink_result *out);
+[[nodiscard]] bool shrink_driver_run(const struct shrink_input *input,
+                                     void (*progress)(void *context, const struct shrink_result *),
+                                     void *context, struct shrink_result *out);
 void shrink_result_free(struct shrink_result *r);
 
 /* Notes the signature of the finding that the input reproduces, and whether it is a confirmed stall. */

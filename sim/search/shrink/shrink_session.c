@@ -197,7 +197,7 @@ bool session_begin(struct session *a, struct reduction *r, struct scenario *s) {
 }
 
 void session_begin_search(struct session *a, struct reduction *r, struct scenario *s) {
-    session_begin(a, r, s);
+    (void)session_begin(a, r, s);
     a->shrinker.failure = a->failure;
     a->shrinker.broken = 0;
     r->has_failure = false;

@@ -75,13 +75,13 @@ constexpr int SESSION_READABLE_MAX =
 void session_record(struct session *a, struct short_run run, struct budget *budget,
                     struct recording *out);
 /* If the input is the result of a timed search, this copies it. A recording would make it long again. */
-bool session_copy_timed_input(const struct session *a, struct scenario *out);
+[[nodiscard]] bool session_copy_timed_input(const struct session *a, struct scenario *out);
 
 /* Writes the input in the form of timed_scenario.h. Returns false if that is not possible. */
-bool session_convert_input(struct session *a, struct scenario *out);
+[[nodiscard]] bool session_convert_input(struct session *a, struct scenario *out);
 
 /* Gives the scenario to the shrinker, and returns true if it has the failure of the input. `r` is borrowed. */
-bool session_begin(struct session *a, struct reduction *r, struct scenario *s);
+[[nodiscard]] bool session_begin(struct session *a, struct reduction *r, struct scenario *s);
 /* The same for a scenario of which only a variant may fail. No variant may break a guarantee. */
 void session_begin_search(struct session *a, struct reduction *r, struct scenario *s);
 /* Returns the shrinker's scenario, and its ownership. */

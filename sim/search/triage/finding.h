@@ -72,6 +72,6 @@ bool finding_wants_scenario(const struct finding *f);
  * The finding gets the harm that the run asks for (shrink_state.h). With --no-shrink, only a harm has a scenario. */
 void finding_shrink(struct finding *f, const struct shrink_input *run, const char *file);
 /* Saves the run and the scenario that have no files yet. Returns false after printing why. */
-bool finding_save(struct finding *f);
+[[nodiscard]] bool finding_save(struct finding *f);
 
 #endif

@@ -43,8 +43,8 @@ void fuzz_finding_compare(const struct fuzz_finding *f, enum fuzz_replay replay,
                           const struct common_options *o, const struct fuzzer *fuzzer);
 /* Saves a reproduced finding in the directory of --out, shrinks it, and shows it.
  * Returns false, after printing why, if it cannot be saved. */
-bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
-                         const struct finding_printer *printer);
+[[nodiscard]] bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
+                                       const struct finding_printer *printer);
 void fuzz_finding_close(struct fuzz_finding *f);
 
 #endif

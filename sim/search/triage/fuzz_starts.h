@@ -20,8 +20,8 @@ struct fuzz_starts {
 bool fuzz_starts_are_meant(char *path);
 /* As in `replay`, the scenarios name the node unless --node does, so this may change the campaign's node.
  * Returns false, after printing why, if a file is unusable. The caller frees `out` in either case. */
-bool fuzz_starts_read(struct common_options *o, char **paths, size_t count,
-                      struct fuzz_starts *out);
+[[nodiscard]] bool fuzz_starts_read(struct common_options *o, char **paths, size_t count,
+                                    struct fuzz_starts *out);
 void fuzz_starts_free(struct fuzz_starts *starts);
 
 #endif

@@ -9,7 +9,7 @@
 
 /* Loads the file of --known, if there is one. Returns false, after printing why, if it is invalid.
  * Otherwise the caller frees the list. */
-bool known_policy_load(const struct common_options *o, struct known_list *out);
+[[nodiscard]] bool known_policy_load(const struct common_options *o, struct known_list *out);
 
 /* Replays the scenarios on that node, and adds a notice for each one that its entry does not accept.
  * With --warnings-as-errors a stale entry is an error, and a stall must reach its limit.

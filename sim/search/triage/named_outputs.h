@@ -6,6 +6,6 @@
 
 /* Returns false, after printing why, if the file of --junit or --export cannot be written. Call it again
  * after declaring further inputs with store_spare(). */
-bool named_outputs_probe(const struct common_options *o);
+[[nodiscard]] bool named_outputs_probe(const struct common_options *o);
 
 #endif

@@ -6,6 +6,6 @@
 #include "search/campaign/verdict.h"
 
 /* Creates the directory, which must not exist. Returns false after it has printed an error. */
-bool node_dump_run(struct job job, const char *directory, struct verdict *v);
+[[nodiscard]] bool node_dump_run(struct job job, const char *directory, struct verdict *v);
 
 #endif

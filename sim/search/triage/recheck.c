@@ -88,7 +88,7 @@ void recheck_end(const struct recheck *r, struct verdict *v) {
     char path[PATH_MAX];
     if (!r->is_changed) return;
     snprintf(path, sizeof path, "%s", r->path);
-    store_make_directories(path); /* If that fails, so does the next call. */
+    (void)store_make_directories(path); /* If that fails, so does the next call. */
     FILE *out = store_open(&store, r->path, r->is_read ? STORE_UPDATE : STORE_NEW, &error);
     if (out != nullptr) {
         fprintf(out, "%" PRIu64 "\n", r->seed);

@@ -13,6 +13,7 @@ struct reliability {
 
 /* `failure` is the result of the job; the test gets at least the seeds up to that one. Returns false after Ctrl-C, or with os_error
  * set. */
-bool reliability_measure(struct job job, const struct job_result *failure, struct reliability *out);
+[[nodiscard]] bool reliability_measure(struct job job, const struct job_result *failure,
+                                       struct reliability *out);
 
 #endif

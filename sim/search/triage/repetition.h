@@ -30,8 +30,9 @@ struct repetition {
 enum saving { SAVE_NOTHING, SAVE_NOW, SAVE_LATER /* With finding_save(). */ };
 /* Turns the failure of a worker into a finding, which the caller frees. With SAVE_NOTHING, the run is repeated only
  * after the node has shown nondeterminism. Returns false after printing an error. */
-bool repetition_run(struct repetition *r, const struct outcome *outcome,
-                    const struct outcome_origin *origin, enum saving saving, struct finding *out);
+[[nodiscard]] bool repetition_run(struct repetition *r, const struct outcome *outcome,
+                                  const struct outcome_origin *origin, enum saving saving,
+                                  struct finding *out);
 void repetition_free(struct repetition *r);
 
 /* Completes the report of a failed scenario with its command and, unless it has been traced, with the

@@ -40,7 +40,7 @@ static void add_part(const char *option, const char *part, struct text *out) {
 /* The parts come from the name alone, because `merge` loads no library. */
 void repro_add_node(const struct node_impl *impl, struct text *out) {
     struct node_name parts = {0};
-    node_name_parse(impl->name, &parts);
+    (void)node_name_parse(impl->name, &parts);
     add_part("node", parts.node, out);
     add_part("upgrade", parts.upgrade, out);
     add_part("machine", parts.machine, out);

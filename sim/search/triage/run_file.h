@@ -15,7 +15,8 @@ struct run_file {
 };
 
 /* Returns false, after printing why, if the file is unreadable or its node is unknown. */
-bool run_file_open(struct run_file *file, const struct common_options *o, const char *path);
+[[nodiscard]] bool run_file_open(struct run_file *file, const struct common_options *o,
+                                 const char *path);
 void run_file_close(struct run_file *file);
 
 /* Sets up the run of a fuzz input again, with a record or nullptr. Returns nullptr, or why it is invalid. */
@@ -23,10 +24,11 @@ const char *run_file_draw_input(const struct run_file *file, struct choice_list 
                                 struct cluster_config *config, struct choices *choices);
 
 /* Sets up a run of a scenario that was loaded from `path`. Returns false as above. */
-bool run_file_use_scenario(const struct common_options *o, const char *path,
-                           const struct scenario *scenario, struct shrink_input *run);
+[[nodiscard]] bool run_file_use_scenario(const struct common_options *o, const char *path,
+                                         const struct scenario *scenario, struct shrink_input *run);
 
 /* Records the run as a scenario in the file of --export. Returns false after printing why. */
-bool run_file_export(const struct common_options *o, struct shrink_input run, struct verdict *v);
+[[nodiscard]] bool run_file_export(const struct common_options *o, struct shrink_input run,
+                                   struct verdict *v);
 
 #endif

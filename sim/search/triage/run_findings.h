@@ -41,8 +41,9 @@ struct shrink_effort {
 /* Runs the seed to its end, and records and shrinks its finding. The scenario comes from this very run. Shows and saves
  * nothing, because users would take the files of an old finding for those of a new one. Returns false if the run passes,
  * or is interrupted. Otherwise the caller frees the finding. */
-bool run_findings_examine(struct run_findings *s, uint64_t seed, const struct ignored *ignored,
-                          struct shrink_effort effort, struct finding *out);
+[[nodiscard]] bool run_findings_examine(struct run_findings *s, uint64_t seed,
+                                        const struct ignored *ignored, struct shrink_effort effort,
+                                        struct finding *out);
 /* If an examined finding is an early warning, this looks for its harm, and shrinks it again. */
 void run_findings_seek_harm(struct run_findings *s, struct finding *f, bool keeps_options);
 /* Saves the run and the scenario of an examined finding, unless they are saved already. */

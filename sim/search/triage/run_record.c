@@ -124,7 +124,7 @@ static char *record_actions(struct shrink_input run, const struct outcome *outco
     if (outcome->kind == OUTCOME_HUNG) return nullptr;
     run.is_recorded_only = run.is_for_saved_run = true;
     shrink_input_expect(&run, outcome);
-    shrink_and_save(&run, nullptr, &recorded);
+    (void)shrink_and_save(&run, nullptr, &recorded);
     char *text = recorded.text != nullptr ? strdup(recorded.text) : nullptr;
     shrink_result_free(&recorded);
     return text;

@@ -32,8 +32,9 @@ void scenario_record_free(struct scenario_record *a);
 /* Fills a saved run, which borrows the record. If `actions` is nullptr, they are taken from `run`, which
  * is the same run without a record. The caller frees out->actions. Returns false, after printing why,
  * if the record is incomplete. */
-bool run_record_describe(const struct choice_list *record, const char *actions,
-                         const struct shrink_input *run, const struct outcome *outcome,
-                         const char *origin, struct saved_run *out);
+[[nodiscard]] bool run_record_describe(const struct choice_list *record, const char *actions,
+                                       const struct shrink_input *run,
+                                       const struct outcome *outcome, const char *origin,
+                                       struct saved_run *out);
 
 #endif

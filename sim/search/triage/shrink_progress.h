@@ -6,7 +6,8 @@
 
 /* Runs the shrinker with a progress line, and saves each better text at `path` unless that is nullptr.
  * Returns false, after printing why, if it cannot start or the file cannot be written. */
-bool shrink_and_save(const struct shrink_input *input, const char *path, struct shrink_result *out);
+[[nodiscard]] bool shrink_and_save(const struct shrink_input *input, const char *path,
+                                   struct shrink_result *out);
 
 /* Adds the command that shrinks the file `from` into the file `to`, without a limit. */
 void shrink_add_command(struct text *t, const char *program, const char *from, const char *to);

@@ -28,7 +28,7 @@ struct stored_finding {
 };
 
 /* Obeys --check and --hang-after. Returns false after Ctrl-C, or with os_error set. */
-bool stored_finding_replay(struct stored_finding *f, const struct common_options *o);
+[[nodiscard]] bool stored_finding_replay(struct stored_finding *f, const struct common_options *o);
 /* Saves the scenario, which has just failed, as DIRECTORY/STEM.scn, shrinks it there, adds its finding to the verdict, and
  * shows that. */
 void stored_finding_report(const struct stored_finding *f, const struct common_options *o,

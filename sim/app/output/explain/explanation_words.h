@@ -6,7 +6,7 @@
 #include "run/scenario/grammar.h"
 
 /* Prints each meaning of the word, after an empty line if `follows_text`. Returns false if it has none. */
-bool explanation_print_word(const char *word, bool follows_text);
+[[nodiscard]] bool explanation_print_word(const char *word, bool follows_text);
 /* Adds the most similar word, if any is close. */
 void explanation_suggest_word(const char *word, struct text *out);
 

@@ -13,6 +13,6 @@ struct campaign_page {
     const char *gallery;     /* The name of the site's index of scenarios, or nullptr. */
 };
 
-bool campaign_page_save(const struct campaign_page *page, struct store_error *error);
+[[nodiscard]] bool campaign_page_save(const struct campaign_page *page, struct store_error *error);
 
 #endif

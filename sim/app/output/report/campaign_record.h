@@ -11,9 +11,9 @@
 struct json_object;
 
 /* `summary` is nullptr for a merge in which no shard has finished. The directory must exist. */
-bool campaign_record_save(const char *directory, const struct summary *summary,
-                          const struct finding_table *groups, const struct verdict *verdict,
-                          struct store_error *error);
+[[nodiscard]] bool campaign_record_save(const char *directory, const struct summary *summary,
+                                        const struct finding_table *groups,
+                                        const struct verdict *verdict, struct store_error *error);
 
 bool campaign_record_exists(const char *directory);
 /* Returns a tree for json_object_put(), or nullptr if the record is unreadable or malformed. */

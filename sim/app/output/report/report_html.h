@@ -19,7 +19,7 @@ struct html_report {
 
 /* Returns false, after printing why, if the run cannot be replayed or the file not be written. Without a
  * path, only the picture and the outcome are set. */
-bool html_report_save(struct html_report *r, const char *path);
+[[nodiscard]] bool html_report_save(struct html_report *r, const char *path);
 
 /* These look at a saved page. A missing file has no runs. */
 size_t html_report_count_runs(const char *path);

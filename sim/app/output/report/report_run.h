@@ -26,6 +26,7 @@ struct report_run {
 /* Replays the run in a child process, and sets the outcome in `about`. The observer is called in the
  * child, so it must write to a file or to shared memory. Returns false, after printing why, if the
  * child cannot be started. If an earlier replay of a scenario has left a harm in `about`, this one continues to it. */
-bool report_run_replay(struct report_run *r, struct observer *observer, struct report_about *about);
+[[nodiscard]] bool report_run_replay(struct report_run *r, struct observer *observer,
+                                     struct report_about *about);
 
 #endif

@@ -22,7 +22,7 @@ struct json_object *json_element(struct json_object *array, size_t index);
 /* Returns false unless it is an unsigned integer. json-c reads a larger one as UINT64_MAX. */
 bool json_number(struct json_object *value, uint64_t *out);
 /* Returns false unless it is a number that is finite and not negative. */
-bool json_decimal(struct json_object *value, double *out);
+[[nodiscard]] bool json_decimal(struct json_object *value, double *out);
 bool json_is_true(struct json_object *value);
 /* These return nullptr unless the value is a string. The last returns a copy that the caller frees. */
 const char *json_text(struct json_object *value);

@@ -18,8 +18,9 @@ static uint32_t *slot_of(const struct key_map *map, const struct map_key *key) {
     return &slots[at];
 }
 
+constexpr int SLOTS_MIN = 64;
+
 static void grow(struct key_map *map) {
-    static constexpr int SLOTS_MIN = 64;
     const uint32_t count = map->slots.count == 0 ? SLOTS_MIN : 2 * map->slots.count;
     map->slots.count = 0;
     sparse_array_at(&map->slots, count - 1, sizeof(uint32_t));

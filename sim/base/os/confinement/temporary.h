@@ -21,7 +21,7 @@ void temporary_end(void);
 
 /* Writes the place of a path in the outbox, and creates its directory. Returns false if there is none. An empty file there
  * has its PATH removed, unless that has contents. */
-bool temporary_outbox_path(const char *path, char out[PATH_MAX]);
+[[nodiscard]] bool temporary_outbox_path(const char *path, char out[PATH_MAX]);
 
 /* Like setenv(), but a library in Go sees the value too. */
 void temporary_set_variable(const char *name, const char *value);

@@ -14,6 +14,6 @@ void wire_judge_pre_vote(struct wire_checker *w, wire_id id);
 void wire_note_asker(struct wire_checker *w, wire_id id);
 void wire_judge_vote(struct wire_checker *w, wire_id id);
 /* Returns false if another node leads the term of this message of a leader, or if its sender only passes it on. */
-bool wire_judge_leadership(struct wire_checker *w, wire_id id);
+[[nodiscard]] bool wire_judge_leadership(struct wire_checker *w, wire_id id);
 
 #endif

@@ -17,8 +17,8 @@ void checks_save(const struct checks *k, const struct cluster *c, enum checkpoin
 /* Replaces what the checks know. The cluster is the one that was saved with them, loaded before.
  * False: the bytes are not those of checks, which must be reset, or loaded again, before they are
  * used. */
-bool checks_load(struct checks *k, check_set enabled, const struct cluster *c,
-                 struct bytes_reader *r);
+[[nodiscard]] bool checks_load(struct checks *k, check_set enabled, const struct cluster *c,
+                               struct bytes_reader *r);
 
 /* ---- In parts: see checkpoint.h. ---- */
 
@@ -31,8 +31,8 @@ void checks_save_part(const struct checks *k, const struct cluster *c, node_id p
                       struct bytes_writer *w);
 /* Replaces that part. After part 0, all others must be loaded. The cluster has the state that it
  * was saved with. */
-bool checks_load_part(struct checks *k, const struct cluster *c, node_id part,
-                      struct bytes_reader *r);
+[[nodiscard]] bool checks_load_part(struct checks *k, const struct cluster *c, node_id part,
+                                    struct bytes_reader *r);
 /* The projection of a node is all that the checks read of it in the steps of other nodes. */
 void checks_save_projection(const struct checks *k, const struct cluster *c, node_id id,
                             struct bytes_writer *w);

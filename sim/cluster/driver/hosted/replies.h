@@ -17,6 +17,6 @@ void replies_note_apply(struct cluster *c, node_id id, uint64_t command);
 /* The node replies to the request with that id of host.h. */
 void replies_note_reply(struct cluster *c, node_id id, uint64_t request);
 /* The node replies to the request for that operation. False: the client does not get the reply. */
-bool replies_reach_client(struct cluster *c, node_id id, uint64_t operation);
+[[nodiscard]] bool replies_reach_client(struct cluster *c, node_id id, uint64_t operation);
 
 #endif

@@ -34,8 +34,8 @@ void cluster_save(const struct cluster *c, enum checkpoint_detail detail, struct
  * cluster that is driven by actions alone takes none. False: the bytes are no such state, and the
  * cluster must be reset, or loaded again, before it is used. REQUIRES: cluster_has_checkpoints; the
  * config is valid. */
-bool cluster_load(struct cluster *c, const struct cluster_config *config, struct choices *choices,
-                  struct bytes_reader *r);
+[[nodiscard]] bool cluster_load(struct cluster *c, const struct cluster_config *config,
+                                struct choices *choices, struct bytes_reader *r);
 
 /* ---- In parts, for those who change one node after the other. ---- */
 
@@ -44,6 +44,6 @@ bool cluster_load(struct cluster *c, const struct cluster_config *config, struct
 void cluster_save_part(const struct cluster *c, node_id part, struct bytes_writer *w);
 /* Replaces that part, which was saved from a cluster with the same configuration. False: as for
  * cluster_load(). */
-bool cluster_load_part(struct cluster *c, node_id part, struct bytes_reader *r);
+[[nodiscard]] bool cluster_load_part(struct cluster *c, node_id part, struct bytes_reader *r);
 
 #endif

@@ -6,7 +6,7 @@
 #include "descriptors.h"
 
 /* Returns false if the path names no device. */
-bool device_find(const struct path *, enum description_kind *out);
+[[nodiscard]] bool device_find(const struct path *, enum description_kind *out);
 long device_read(enum description_kind, void *bytes, size_t size);
 long device_write(enum description_kind, const void *bytes, size_t size);
 

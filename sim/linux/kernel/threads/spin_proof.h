@@ -25,8 +25,8 @@ struct spin_proof {
 bool spin_proof_can_step(const greg_t *registers);
 bool spin_proof_has_failed(const struct spin_proof *);
 /* Takes the state after a step. Returns true if that completes the proof. REQUIRES: it has not failed. */
-bool spin_proof_add(struct spin_proof *, const greg_t *registers,
-                    const struct _libc_fpstate *vectors);
+[[nodiscard]] bool spin_proof_add(struct spin_proof *, const greg_t *registers,
+                                  const struct _libc_fpstate *vectors);
 
 #endif
 #endif

@@ -29,7 +29,7 @@ static int broken_rule(void) {
     struct instance *in = instances_new(1);
     in->config = (struct host_config){.impl = &impl, .id = 1, .node_count = 3, .voters = 14};
     instance_start(in);
-    instance_read_status(in);
+    (void)instance_read_status(in);
     const struct call *last = in->calls.count > 0 ? &in->calls.items[in->calls.count - 1] : nullptr;
     int rule = last != nullptr && last->type == CALL_BREACH ? (int)last->u.breach.rule : -1;
     instance_stop(in);

@@ -20,7 +20,7 @@ Test(request, round_trip) {
         }
         request_print(&request, text);
         cr_assert_null(strpbrk(text, "\"\n"));
-        request_parse(text, &back);
+        (void)request_parse(text, &back);
         cr_assert(back.size == request.size && memcmp(back.bytes, request.bytes, back.size) == 0);
     }
 }
@@ -28,7 +28,7 @@ Test(request, round_trip) {
 Test(request, only_escapes_are_special) {
     char text[REQUEST_NOTATION_SIZE];
     struct request request;
-    request_parse("\\n\\x22\xc3\xa4\\x4", &request);
+    (void)request_parse("\\n\\x22\xc3\xa4\\x4", &request);
     cr_assert_str_eq(request.bytes, "\\n\"\xc3\xa4\\x4");
     request_print(&request, text);
     cr_assert_str_eq(text, "\\n\\x22\xc3\xa4\\x4");

@@ -139,11 +139,12 @@ static void draw_timed_moves(struct draw *d) {
     if (coin(d)) draw_rate(d, CHOICE_MOMENT);
 }
 
+constexpr int SERVER_LENGTH = 3;
+
 /* The first moves of a run only lead to logs that differ, so no run is short. Heartbeats and segments take
  * most of a server's steps, and it needs a snapshot only after dozens of writes. Its snapshots lead into most
  * of its rare code. */
 void draw_moves(struct draw *d) {
-    static constexpr int SERVER_LENGTH = 3;
     constexpr int REQUESTS_PER_ELECTION = 20;
     draw_adversary(d);
     const uint32_t steps =

@@ -6,6 +6,6 @@
 
 /* Runs the cluster until nothing grows any more, for at most that time. Returns false if something keeps growing, and
  * then describes that. The run may also have ended. */
-bool idle_period_run(struct player *, uint64_t time_us, struct text *growth);
+[[nodiscard]] bool idle_period_run(struct player *, uint64_t time_us, struct text *growth);
 
 #endif

@@ -19,7 +19,7 @@ const char *kept_test_signature(const struct scenario *s);
 /* True if the signature is `beginning`, or continues it with further parts or a variant. */
 bool kept_test_covers(const char *beginning, const char *signature);
 /* Finds the check of the signature in the line `kept`. False: it has none, as for a crash. */
-bool kept_test_check(const struct scenario *s, enum check_id *out);
+[[nodiscard]] bool kept_test_check(const struct scenario *s, enum check_id *out);
 /* The same, but the check of a line `expect violation` comes first. */
 bool scenario_find_subject(const struct scenario *s, enum check_id *out);
 

@@ -6,10 +6,11 @@
 #include "argument_list.h"
 
 struct argument {
-    const char *name;         /* As patterns have it. */
-    size_t offset;            /* The offset of its field in struct statement. */
-    const char *what;         /* The expected value, in words. */
-    const char *const *words; /* The words that are allowed, from 1 on; the list ends with nullptr. */
+    const char *name; /* As patterns have it. */
+    size_t offset;    /* The offset of its field in struct statement. */
+    const char *what; /* The expected value, in words. */
+    const char *const
+        *words; /* The words that are allowed, from 1 on; the list ends with nullptr. */
     bool (*read)(struct reader *r, const struct argument *a, struct statement *s);
     void (*print)(const struct scenario *scenario, const struct argument *a,
                   const struct statement *s, struct text *out);
@@ -27,6 +28,6 @@ extern const char *const argument_types[]; /* Types of packets. */
 extern const char *const argument_roles[]; /* In the order of enum node_role. */
 
 /* Reads a time with its unit, such as 300us, 50ms or 1.5s. */
-bool argument_read_time(struct reader *r, uint64_t *out);
+[[nodiscard]] bool argument_read_time(struct reader *r, uint64_t *out);
 
 #endif

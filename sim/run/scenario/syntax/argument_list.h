@@ -10,14 +10,19 @@ struct argument;
 extern const char *const argument_faults[];
 
 /* Reads a probability such as 2%. */
-bool argument_read_percent(struct reader *r, uint64_t *out);
+[[nodiscard]] bool argument_read_percent(struct reader *r, uint64_t *out);
 
-bool argument_read_names(struct reader *r, const struct argument *a, struct statement *s);
-bool argument_read_commands(struct reader *r, const struct argument *a, struct statement *s);
-bool argument_read_shares(struct reader *r, const struct argument *a, struct statement *s);
-bool argument_read_entries(struct reader *r, const struct argument *a, struct statement *s);
+[[nodiscard]] bool argument_read_names(struct reader *r, const struct argument *a,
+                                       struct statement *s);
+[[nodiscard]] bool argument_read_commands(struct reader *r, const struct argument *a,
+                                          struct statement *s);
+[[nodiscard]] bool argument_read_shares(struct reader *r, const struct argument *a,
+                                        struct statement *s);
+[[nodiscard]] bool argument_read_entries(struct reader *r, const struct argument *a,
+                                         struct statement *s);
 /* A single entry. */
-bool argument_read_entry(struct reader *r, const struct argument *a, struct statement *s);
+[[nodiscard]] bool argument_read_entry(struct reader *r, const struct argument *a,
+                                       struct statement *s);
 
 void argument_print_commands(const struct scenario *scenario, const struct argument *a,
                              const struct statement *s, struct text *out);

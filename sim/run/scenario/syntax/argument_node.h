@@ -5,13 +5,14 @@
 
 #include "reader.h"
 
-bool argument_read_node(struct reader *r, const char *what, node_id *out);
+[[nodiscard]] bool argument_read_node(struct reader *r, const char *what, node_id *out);
 /* Also accepts the name of a set, such as `all`. */
-bool argument_read_nodes(struct reader *r, const char *what, node_id *out);
+[[nodiscard]] bool argument_read_nodes(struct reader *r, const char *what, node_id *out);
 /* Reads nodes and sets in braces, or one role or name without them. */
-bool argument_read_set(struct reader *r, const char *what, node_set *ids, alias_set *aliases);
+[[nodiscard]] bool argument_read_set(struct reader *r, const char *what, node_set *ids,
+                                     alias_set *aliases);
 /* Reads the name that `let` gives. */
-bool argument_read_new_name(struct reader *r, const char *what, text_id *out);
+[[nodiscard]] bool argument_read_new_name(struct reader *r, const char *what, text_id *out);
 
 void argument_print_node(const struct scenario *s, node_id id, struct text *out);
 void argument_print_set(const struct scenario *s, node_set ids, alias_set aliases,

@@ -16,7 +16,7 @@ struct loose_words {
 
 /* Splits the line, and gives nodes, sets, times and commands the notation of the language. Returns false
  * if the line has too many words, too long a word, or one that is not in ASCII. */
-bool loose_words_read(const char *line, struct loose_words *out);
+[[nodiscard]] bool loose_words_read(const char *line, struct loose_words *out);
 
 enum likeness { LIKENESS_NONE, LIKENESS_SPELLING, LIKENESS_MEANING, LIKENESS_SAME };
 /* Compares a written word with the first `length` letters of a word of the language. */

@@ -45,7 +45,7 @@ bool reader_take(struct reader *r, const char *word);
 /* The same with the first `length` letters of the word. */
 bool reader_take_part(struct reader *r, const char *word, size_t length);
 /* Notes what was expected here. Returns false. */
-bool reader_expect(struct reader *r, const char *what);
+[[nodiscard]] bool reader_expect(struct reader *r, const char *what);
 /* Notes a word that may have been meant here. */
 void reader_suggest(struct reader *r, const char *word);
 /* Notes what is wrong at `at`, which no other pattern can fix. Returns false. */

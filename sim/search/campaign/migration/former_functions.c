@@ -152,10 +152,12 @@ static void add_new_libraries(void) {
         for (; file != nullptr; file = file->l_next) add_file(file->l_name);
 }
 
+constexpr int CALL_MAX = 63;
+
+constexpr int PROBE_KIND_MAX = 63;
+
 /* Returns the length at which the name is cut, if it starts there in the signature. */
 static int room_for_name(const char *signature, const char *name) {
-    static constexpr int CALL_MAX = 63;
-    static constexpr int PROBE_KIND_MAX = 63;
     if (name > signature + signature_base_length(signature)) return CALL_MAX;
     const char *part = (const char *)memrchr(signature, '/', (size_t)(name - signature)) + 1;
     const bool is_probe = starts_with(signature, message_signature(MESSAGE_PROBE_PANICKED).text);

@@ -58,8 +58,9 @@ struct shrinker {
 
 /* Takes ownership of the scenario. `reference` may be nullptr. Returns false if the scenario does not
  * fail with the signature `wanted` (if that is nullptr: does not fail at all), or if memory runs out. */
-bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simulator *reference,
-                  struct scenario *scenario, const struct signature *wanted, struct budget *budget);
+[[nodiscard]] bool shrink_begin(struct shrinker *k, struct simulator *simulator,
+                                struct simulator *reference, struct scenario *scenario,
+                                const struct signature *wanted, struct budget *budget);
 /* Returns the scenario, and its ownership, to the caller. */
 struct scenario shrink_end(struct shrinker *k);
 
@@ -85,7 +86,7 @@ size_t shrink_close_gaps(struct shrinker *k, size_t count);
 bool shrink_try_copy(struct shrinker *k);
 /* Appends an idle statement to the scenario, so that a candidate has room for one more. Returns false if
  * memory runs out. */
-bool shrink_grow(struct shrinker *k);
+[[nodiscard]] bool shrink_grow(struct shrinker *k);
 /* Counts, for each statement, the nodes whose overdue timers have fired in it. */
 size_t shrink_count_overdue(const struct played *played, size_t count);
 /* Passes whose cost grows faster than the scenario wait until it is short. */

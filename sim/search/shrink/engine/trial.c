@@ -23,10 +23,11 @@ struct trial_search {
 
 /* ---- work ---- */
 
+constexpr int SLOW_START_STEPS = 600;
+
 void trials_count(struct trials *t, struct budget *budget, uint64_t steps) {
     /* Starting and stopping a cluster takes about as long as so many steps. */
     constexpr int START_STEPS = 40;
-    static constexpr int SLOW_START_STEPS = 600;
     const struct node_impl *impl = t->simulator->cluster->impl;
     t->steps += steps;
     steps += node_facts(impl)->starts_slowly && node_facts(impl)->start_steps == 0

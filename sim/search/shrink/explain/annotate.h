@@ -10,6 +10,6 @@ void annotate_names(struct shrinker *k);
 /* Adds a title, the section of the paper, comments, and the expected violation. `is_minimal`: shrinking
  * has finished, so the failure needs the faults that are left.
  * Returns false, and adds nothing, if its replay breaks a guarantee that the input kept. */
-bool annotate_scenario(struct shrinker *k, bool is_minimal);
+[[nodiscard]] bool annotate_scenario(struct shrinker *k, bool is_minimal);
 
 #endif

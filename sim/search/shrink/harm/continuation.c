@@ -216,7 +216,7 @@ bool continuation_search(struct shrinker *k, struct simulator *simulator,
     const bool has_ended = scenario_find(&r.scenario, FORM_LIVENESS) != nullptr;
     drop_repeated_times(&r.scenario);
     k->options = (struct pass_options){0};
-    shrink_begin(k, simulator, k->reference, &r.scenario, nullptr, budget);
+    (void)shrink_begin(k, simulator, k->reference, &r.scenario, nullptr, budget);
     k->failure = *wanted;
     k->events = 0; /* A continuation may be much longer than its run. */
     p.recorded = k->scenario.statement_count;

@@ -19,7 +19,8 @@ void further_seeds_begin(struct further_seeds *f, const struct shrink_input *inp
                          const struct cluster_config *config);
 /* Finds the next run with the wanted failure. Returns false once the budget is used up, or the trials are stopped.
  * Otherwise `out` gets its configuration and its choices, and `origin` its name. */
-bool further_seeds_next(struct further_seeds *f, struct trials *t, const struct signature *wanted,
-                        struct budget *budget, struct shrink_input *out, struct text *origin);
+[[nodiscard]] bool further_seeds_next(struct further_seeds *f, struct trials *t,
+                                      const struct signature *wanted, struct budget *budget,
+                                      struct shrink_input *out, struct text *origin);
 
 #endif

@@ -9,8 +9,9 @@
 constexpr int COMMAND_NAME_SIZE = REQUEST_NOTATION_SIZE + 16;
 /* Writes the text of a recorded command, such as c3.6, in quotes. A numeric suffix distinguishes it
  * from the names in `taken`. Returns false if `recorded` names no recorded command. */
-bool simplify_commands_name(struct shrinker *k, text_id recorded, const text_id *taken,
-                            size_t count, char name[COMMAND_NAME_SIZE]);
+[[nodiscard]] bool simplify_commands_name(struct shrinker *k, text_id recorded,
+                                          const text_id *taken, size_t count,
+                                          char name[COMMAND_NAME_SIZE]);
 /* Writes the query of a recorded read in the same way, but without quotes. */
 bool simplify_commands_query(struct shrinker *k, text_id recorded, char text[COMMAND_NAME_SIZE]);
 /* Replaces words by other words of the scenario, and numbers by smaller ones, provided that draw()

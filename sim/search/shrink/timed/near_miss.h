@@ -10,6 +10,6 @@
 
 /* Replaces the scenario by one that has k->failure, and differs in one election or lacks one statement. Returns false
  * if there is none. REQUIRES: the scenario is an accepted candidate, which has had another failure. */
-bool near_miss_correct(struct shrinker *k);
+[[nodiscard]] bool near_miss_correct(struct shrinker *k);
 
 #endif

@@ -16,9 +16,9 @@
 /* Plays the recording, and writes the outline of all of it, which the caller frees. Returns false if memory runs out.
  * A burst often stays in one log, whose node then leads again. So an outline for bursts also repeats such elections.
  * REQUIRES: wire_shows_roles(). */
-bool term_outline_write(struct player *p, struct simulator *simulator,
-                        const struct recording *recording, bool is_for_bursts,
-                        struct scenario *out);
+[[nodiscard]] bool term_outline_write(struct player *p, struct simulator *simulator,
+                                      const struct recording *recording, bool is_for_bursts,
+                                      struct scenario *out);
 /* Like shrink_timed_reproduce(), for such an outline. The first variants are its last terms. */
 bool term_outline_reproduce(struct shrinker *k, size_t first, size_t end);
 /* The same for a server with small limits, which each variant tries to reach with a few more writes. */

@@ -8,7 +8,7 @@
 
 /* Replaces the scenario by a variant that has k->failure. Variant 0 is the scenario itself. Returns false if none
  * from `first` to before `end` has it, or if the trials end before. */
-bool shrink_timed_reproduce(struct shrinker *k, size_t first, size_t end);
+[[nodiscard]] bool shrink_timed_reproduce(struct shrinker *k, size_t first, size_t end);
 /* REQUIRES: the scenario has k->failure. */
 void shrink_timed_run(struct shrinker *k);
 

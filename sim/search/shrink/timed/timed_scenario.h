@@ -12,16 +12,19 @@
 
 /* Changes the recording in place. `config` is that of its run. The
  * last statement lets the cluster recover, and shows what it has lost. Returns false if that is not possible. */
-bool timed_scenario_convert(struct simulator *simulator, const struct cluster_config *config,
-                            struct scenario *recording);
+[[nodiscard]] bool timed_scenario_convert(struct simulator *simulator,
+                                          const struct cluster_config *config,
+                                          struct scenario *recording);
 /* If the scenario already has the form of a conversion, as one whose shrinking was cut short has, this copies it
  * for that node, and returns true. The caller frees the copy. */
-bool timed_scenario_copy(const struct scenario *s, const char *node, struct scenario *out);
+[[nodiscard]] bool timed_scenario_copy(const struct scenario *s, const char *node,
+                                       struct scenario *out);
 /* Copies any scenario in mode timed, with that seed. Returns false if it draws its faults or its size. */
-bool timed_scenario_copy_written(const struct scenario *s, const char *node, uint64_t seed,
-                                 struct scenario *out);
+[[nodiscard]] bool timed_scenario_copy_written(const struct scenario *s, const char *node,
+                                               uint64_t seed, struct scenario *out);
 /* Copies only the settings of a recording, for mode timed. `config` is that of its run. */
-bool timed_scenario_copy_head(const struct scenario *recording, const struct cluster_config *config,
-                              const char *node, struct scenario *out);
+[[nodiscard]] bool timed_scenario_copy_head(const struct scenario *recording,
+                                            const struct cluster_config *config, const char *node,
+                                            struct scenario *out);
 
 #endif

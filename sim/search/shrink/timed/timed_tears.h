@@ -9,7 +9,7 @@
 
 /* Builds the scenario for the recording's nth most frequent kind of tear, from 0. Returns false if there is none. n1
  * stands for the leader (timed_follow.h). The scenario need not fail. */
-bool timed_tears_isolate(const struct recording *recording, const char *node, size_t index,
-                         struct scenario *out);
+[[nodiscard]] bool timed_tears_isolate(const struct recording *recording, const char *node,
+                                       size_t index, struct scenario *out);
 
 #endif
