@@ -80,7 +80,8 @@ static void start_timer(void) {
     wrap_alarm();
     threaded_library_intercept_faults();
     sigaction(SIGVTALRM, &action, nullptr);
-    if (timer_create(CLOCK_MONOTONIC, &event, &timer) == 0) timer_settime(timer, 0, &second, nullptr);
+    if (timer_create(CLOCK_MONOTONIC, &event, &timer) == 0)
+        timer_settime(timer, 0, &second, nullptr);
 }
 
 /* ---- options ---- */

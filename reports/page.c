@@ -199,7 +199,8 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     json_put_uint(w, "gapRow", t->gap_row);
     json_put_bool(w, "isCut", t->columns.is_full);
     json_begin_array(w, "fields");
-    for (unsigned i = 0; i < TIMELINE_FIELD_COUNT; i++) put_text(w, nullptr, timeline_field_names[i]);
+    for (unsigned i = 0; i < TIMELINE_FIELD_COUNT; i++)
+        put_text(w, nullptr, timeline_field_names[i]);
     json_close(w);
     json_begin_object(w, "columns");
     for (unsigned i = 0; i < TIMELINE_COLUMN_COUNT; i++) {

@@ -1,8 +1,6 @@
 /* picture.c - notes the state of each node after each event, and draws it. */
 #include "picture.h"
 
-enum picture_sign { SIGN_DOWN, SIGN_FOLLOWS, SIGN_ASKS, SIGN_LEADS };
-
 /* ---- noting ---- */
 
 static enum picture_sign sign_of(const struct cluster *c, node_id id) {

@@ -23,12 +23,14 @@ struct picture_line {
     bool is_lost;
 };
 
+enum picture_sign : uint8_t { SIGN_DOWN, SIGN_FOLLOWS, SIGN_ASKS, SIGN_LEADS };
+
 /* A timeline and a picture both follow a run by themselves. It has no pointers that another process
  * could not read. */
 struct picture {
     struct event_source source; /* First: the observer is the picture. */
     uint32_t node_count, row_count, line_count;
-    uint8_t signs[PICTURE_ROWS_MAX][NODE_MAX + 1]; /* enum picture_sign, by row and node. */
+    enum picture_sign signs[PICTURE_ROWS_MAX][NODE_MAX + 1]; /* By row and node. */
     struct picture_line lines[PICTURE_LINES_MAX];
 };
 

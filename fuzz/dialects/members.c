@@ -75,7 +75,8 @@ static bool has_able_majority(const struct raft *r, raft_set voters) {
 /* In the step that commits the end of a joint configuration, the core would append that end once more.
  * It does not while it takes its last configuration for uncommitted. */
 static void hide_members_index(struct layer *l, const struct item *item) {
-    if (item->type != EVENT_SYNCED && message_of(item, EVENT_PACKET, RAFT_APPEND_REPLY) == nullptr &&
+    if (item->type != EVENT_SYNCED &&
+        message_of(item, EVENT_PACKET, RAFT_APPEND_REPLY) == nullptr &&
         message_of(item, EVENT_PACKET, RAFT_CHUNK_REPLY) == nullptr)
         return;
     struct raft *r = raft_of(l);

@@ -42,7 +42,7 @@ Test(section_6, commitment_needs_both_majorities) {
         start_joint(&n);
         for (raft_id peer = 2; peer <= 5; peer++)
             if (answers >> peer & 1) node_receive(&n, message_accepted(peer, 1, 2));
-        bool old = answers & ids("23"), new = answers &ids("45");
+        bool old = answers & ids("23"), new = answers & ids("45");
         cr_assert_eq(n.raft.commit, old && new ? 2 : 1, "answers %u", (unsigned)answers);
     }
 }

@@ -224,13 +224,14 @@ void junit_add_finding(struct junit *j, const struct finding *f) {
 
 void junit_add_merged(struct junit *j, const struct merged_finding *f, const char *unmet) {
     begin_seed(j, f->outcome.seed);
-    add_case_failure(j, &(struct case_failure){.is_error = !is_of_check(&f->outcome),
-                                               .type = outcome_name(&f->outcome),
-                                               .message = f->text != nullptr ? f->text : f->signature,
-                                               .unproved = unproved_of(&f->outcome),
-                                               .scenario = f->scenario,
-                                               .unmet = unmet,
-                                               .again = f->again});
+    add_case_failure(j,
+                     &(struct case_failure){.is_error = !is_of_check(&f->outcome),
+                                            .type = outcome_name(&f->outcome),
+                                            .message = f->text != nullptr ? f->text : f->signature,
+                                            .unproved = unproved_of(&f->outcome),
+                                            .scenario = f->scenario,
+                                            .unmet = unmet,
+                                            .again = f->again});
     end_seed(j, f->report != nullptr ? f->report : f->saved_run);
 }
 

@@ -149,7 +149,8 @@ static void put_faults(struct json_writer *w, const struct campaign *c) {
 
 static void put_slow_seeds(struct json_writer *w, const struct campaign_result *r) {
     json_begin_array(w, "slow_seeds");
-    for (uint32_t i = 0; i < r->slow_seed_count; i++) json_put_uint(w, nullptr, r->slow_seeds[i].seed);
+    for (uint32_t i = 0; i < r->slow_seed_count; i++)
+        json_put_uint(w, nullptr, r->slow_seeds[i].seed);
     json_close(w);
 }
 

@@ -81,7 +81,7 @@ static enum exit_code open_start(struct session *s) {
                     "hold what those checks remember; remove `set observe`");
     bool is_good = code == EXIT_PASSED &&
                    (path != nullptr ? initial_state_record(&s->simulator, &file, &s->start)
-                                 : initial_state_new(&s->simulator, s->own->nodes, &s->start));
+                                    : initial_state_new(&s->simulator, s->own->nodes, &s->start));
     if (path != nullptr) scenario_free(&file);
     if (code != EXIT_PASSED) return code;
     double hang_seconds = o->campaign.hang_seconds, limit = s->own->limits.seconds;

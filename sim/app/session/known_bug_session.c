@@ -19,7 +19,8 @@ static const struct {
 struct known_bug {
     const struct scenario *scenario;
     const struct known_bug_result *result;
-    const struct known_entry *known;  /* The entry of --known that accepts its failure, or nullptr. */
+    const struct known_entry
+        *known; /* The entry of --known that accepts its failure, or nullptr. */
     char reason[OUTPUT_COMMAND_MAX];  /* For verdicts other than BUG_NOT_REPRODUCED. */
     char command[OUTPUT_COMMAND_MAX]; /* Replays the scenario. */
 };

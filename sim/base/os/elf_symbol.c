@@ -20,7 +20,8 @@ bool elf_map(const char *path, struct elf_image *out) {
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) return false;
     out->size = fstat(fd, &status) == 0 ? (size_t)status.st_size : 0;
-    out->bytes = out->size > 0 ? mmap(nullptr, out->size, PROT_READ, MAP_PRIVATE, fd, 0) : MAP_FAILED;
+    out->bytes =
+        out->size > 0 ? mmap(nullptr, out->size, PROT_READ, MAP_PRIVATE, fd, 0) : MAP_FAILED;
     close(fd);
     return out->bytes != MAP_FAILED;
 }

@@ -6,10 +6,10 @@
 #include "os_error.h"
 
 enum exit_code exit_code_worse(enum exit_code a, enum exit_code b) {
-    static const int rank[] = {
-        [EXIT_PASSED] = 0,           [EXIT_UNREACHED] = 1, [EXIT_VIOLATED] = 2,
-        [EXIT_NONDETERMINISTIC] = 3, [EXIT_INTERNAL] = 4,  [EXIT_USAGE] = 4,
-        [EXIT_INTERRUPTED] = 5};
+    static const int rank[] = {[EXIT_PASSED] = 0,     [EXIT_UNREACHED] = 1,
+                               [EXIT_VIOLATED] = 2,   [EXIT_NONDETERMINISTIC] = 3,
+                               [EXIT_INTERNAL] = 4,   [EXIT_USAGE] = 4,
+                               [EXIT_INTERRUPTED] = 5};
     return rank[a] >= rank[b] ? a : b;
 }
 

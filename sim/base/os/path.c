@@ -70,7 +70,8 @@ char *installed_directory(const char *name) {
     static char path[PATH_MAX];
     if (executable_relative_path(path, "../share/raftsim/%s", name) && path_is_directory(path))
         return path;
-    return executable_relative_path(path, "../%s", name) && path_is_directory(path) ? path : nullptr;
+    return executable_relative_path(path, "../%s", name) && path_is_directory(path) ? path
+                                                                                    : nullptr;
 }
 
 bool command_is_installed(const char *name) {

@@ -115,10 +115,12 @@ void client_checker_acknowledge(struct client_checker *c, uint64_t command, stru
 struct client_verdict client_checker_refuse(struct client_checker *c, uint64_t command,
                                             bool is_late, struct origin origin) {
     struct client_operation *op = find_command(c, command);
-    if (op == nullptr || op->has_live_request || (op->request_count > 1 && is_late)) return no_fault;
+    if (op == nullptr || op->has_live_request || (op->request_count > 1 && is_late))
+        return no_fault;
     op->is_refused = true;
     op->origin = origin;
-    return op->position != 0 ? (struct client_verdict){CLIENT_FAULT_REFUSED, op, nullptr} : no_fault;
+    return op->position != 0 ? (struct client_verdict){CLIENT_FAULT_REFUSED, op, nullptr}
+                             : no_fault;
 }
 
 struct client_verdict client_checker_serve(struct client_checker *c, uint64_t read,

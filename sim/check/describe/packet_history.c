@@ -80,7 +80,8 @@ static const struct evidence_packet *find_request(const struct packet_history *h
     for (uint64_t step = reply->step; step > 0 && reply->step - step < PACKET_HISTORY_STEPS;
          step--) {
         const struct handled_step *s = find_step(h, step);
-        for (uint32_t i = 0; s != nullptr && s->target == reply->source && i < s->messages.count; i++)
+        for (uint32_t i = 0; s != nullptr && s->target == reply->source && i < s->messages.count;
+             i++)
             if (answers(reply, wire_at(log, s->messages.first + i))) return &s->packet;
     }
     return nullptr;

@@ -32,10 +32,10 @@ struct findings {
     check_set postponed_checks; /* The postponing checks that have failed. */
     const char *undecided;      /* nullptr, or a literal that says why checking cannot continue. */
     bool is_at_limit;           /* That reason is a limit of raftsim, and no fault of a node. */
-    const char *lost_track;     /* nullptr, or a literal that says why only the outcomes are judged. */
-    bool is_lost_on_request;    /* That reason is a warning that the user ignores. */
-    bool skips_stages;          /* The liveness phase has only its final requests left. */
-    bool has_ignored_harm;      /* An ignored violation was an outcome. */
+    const char *lost_track;  /* nullptr, or a literal that says why only the outcomes are judged. */
+    bool is_lost_on_request; /* That reason is a warning that the user ignores. */
+    bool skips_stages;       /* The liveness phase has only its final requests left. */
+    bool has_ignored_harm;   /* An ignored violation was an outcome. */
     struct ignored ignored;
     /* Unless it is nullptr, an early warning goes here, and from then on only the rules that assume no design apply. */
     struct passed_warning *passed;
@@ -109,7 +109,7 @@ static inline void check_clue(struct findings *f, unsigned clue, bool holds) {
 /* Adds evidence to the violation of the preceding check_fail(), if that was recorded:
  * check_cite(&k->found, step, voter, "n%u voted for n%u", voter, candidate) */
 #define check_cite(f, ...)                                                                         \
-    ((f)->latest != nullptr && (f)->latest->evidence_count < EVIDENCE_OF_RULE_MAX                     \
+    ((f)->latest != nullptr && (f)->latest->evidence_count < EVIDENCE_OF_RULE_MAX                  \
          ? violation_add_evidence((f)->latest, __VA_ARGS__)                                        \
          : nullptr)
 

@@ -11,14 +11,20 @@ constexpr int NETWORK_PACKETS_MAX =
     2048; /* In flight and held back; further packets are dropped. */
 
 /* Why the adversary keeps a packet in flight (held_packets.h, split_crash.h). */
-enum withheld { WITHHELD_NO, WITHHELD_LATE, WITHHELD_OUTLIVING, WITHHELD_RETRY, WITHHELD_REPEATED };
+enum withheld : uint8_t {
+    WITHHELD_NO,
+    WITHHELD_LATE,
+    WITHHELD_OUTLIVING,
+    WITHHELD_RETRY,
+    WITHHELD_REPEATED
+};
 
 struct packet {
     uint64_t after; /* Held back until this write of the source is durable. */
     uint64_t order; /* In flight: lower than that of any packet that left later; else 0. */
     uint32_t next;  /* The next in the list of free or of held packets; 0: none. */
     uint16_t size;  /* At most NODE_PACKET_MAX, which is all that observers see of a larger one. */
-    uint8_t withheld;    /* enum withheld */
+    enum withheld withheld;
     uint8_t target_role; /* With WITHHELD_LATE: that of the target when the packet was due. */
     uint32_t whole_size;
     node_id source, target;

@@ -10,7 +10,7 @@ struct json_writer;
 struct text;
 
 /* The requests are in the order of the bits of enum host_kv_type. */
-enum kv_type {
+enum kv_type : uint8_t {
     KV_PUT,
     KV_GET,
     KV_DELETE,
@@ -40,7 +40,7 @@ enum {
 };
 
 struct kv_request {
-    uint8_t type;     /* enum kv_type */
+    enum kv_type type;
     bool is_relative; /* `start` is added to the newest revision that any client has seen. */
     uint8_t member;   /* The node that KV_LEAVE or KV_JOIN is about; otherwise 0. */
     uint32_t key;     /* For KV_WATCH and KV_CANCEL, this is the number of the watch. */

@@ -64,7 +64,8 @@ static const char *name_anomaly(const struct kv_verdict *v, enum variant_id vari
         return v->fits_repeat ? "stale read or repeated write" : "stale read";
     if (variant == VARIANT_ANOMALY_UNDECIDED && v->fits_repeat)
         return "lost write, stale read or repeated write";
-    return variant == VARIANT_ANOMALY_UNDECIDED && missed != 0 ? "lost write or stale read" : nullptr;
+    return variant == VARIANT_ANOMALY_UNDECIDED && missed != 0 ? "lost write or stale read"
+                                                               : nullptr;
 }
 
 /* ---- findings ---- */

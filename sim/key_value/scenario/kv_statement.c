@@ -51,7 +51,8 @@ const char *kv_statement_missing(const struct scenario *scenario, const struct s
     if (is_of_member(s))
         return node_facts(impl)->replaces_members ? nullptr : "the operations leave and join";
     const struct kv_request r = kv_statement_request(scenario, s);
-    if (r.type == KV_CALL) return node_has_call(impl, r.name) ? nullptr : "the operation of a `call`";
+    if (r.type == KV_CALL)
+        return node_has_call(impl, r.name) ? nullptr : "the operation of a `call`";
     return node_has_kv(impl, r.type) ? nullptr : names[r.type];
 }
 

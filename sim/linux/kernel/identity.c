@@ -35,12 +35,12 @@ REPLACES int uname(struct utsname *out) {
 }
 
 REPLACES int sysinfo(struct sysinfo *out) {
-    *out =
-        (struct sysinfo){.uptime = kernel_host != nullptr ? (long)(kernel_host->now_us / 1000000) : 0,
-                         .totalram = THREADED_HEAP_SIZE,
-                         .freeram = THREADED_HEAP_SIZE,
-                         .procs = 1,
-                         .mem_unit = 1};
+    *out = (struct sysinfo){.uptime =
+                                kernel_host != nullptr ? (long)(kernel_host->now_us / 1000000) : 0,
+                            .totalram = THREADED_HEAP_SIZE,
+                            .freeram = THREADED_HEAP_SIZE,
+                            .procs = 1,
+                            .mem_unit = 1};
     return 0;
 }
 

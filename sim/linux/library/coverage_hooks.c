@@ -25,8 +25,9 @@ void coverage_scan(void) {
     static const char name[] = "__sanitizer_cov_trace_pc";
     for (const struct runtime_object *o = runtime_objects;
          o < runtime_objects + runtime_object_count; o++)
-        if (!o->is_runtime && memmem(runtime_object_table(o, DT_STRTAB),
-                                     runtime_object_value(o, DT_STRSZ), name, sizeof name) != nullptr)
+        if (!o->is_runtime &&
+            memmem(runtime_object_table(o, DT_STRTAB), runtime_object_value(o, DT_STRSZ), name,
+                   sizeof name) != nullptr)
             coverage_counts_blocks = true;
 }
 
@@ -54,5 +55,6 @@ REPLACES void __sanitizer_cov_8bit_counters_init(char *begin, char *end) {
 REPLACES void __sanitizer_cov_pcs_init(const uintptr_t *begin, const uintptr_t *end);
 REPLACES void __sanitizer_cov_pcs_init(const uintptr_t *begin, const uintptr_t *end) {
     if (memory_current != nullptr) return;
-    if (runtime_services->add_counted_code != nullptr) runtime_services->add_counted_code(begin, end);
+    if (runtime_services->add_counted_code != nullptr)
+        runtime_services->add_counted_code(begin, end);
 }

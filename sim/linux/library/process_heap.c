@@ -6,6 +6,7 @@
 
 #include <errno.h>
 #include <malloc.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -21,11 +22,11 @@ constexpr int SMALL_MAX = 1024;
 constexpr int SMALL_CLASSES = SMALL_MAX / ALIGNMENT + 1;
 constexpr int CLASSES = 148;
 
-enum block_state { BLOCK_USED = 0x5573, BLOCK_FREE = 0x4672 };
+enum block_state : uint16_t { BLOCK_USED = 0x5573, BLOCK_FREE = 0x4672 };
 
 /* It precedes each block. */
 struct block_header {
-    uint16_t state; /* enum block_state */
+    enum block_state state;
     uint8_t size_class, heap;
     uint32_t offset; /* Not 0: this aligned block lies so far inside another one. */
     union {
@@ -191,7 +192,7 @@ static void *allocate(size_t size, bool is_zeroed) {
 REPLACES void *malloc(size_t size) { return allocate(size, false); }
 
 REPLACES void *calloc(size_t count, size_t size) {
-    return allocate(__builtin_mul_overflow(count, size, &size) ? SIZE_MAX : size, true);
+    return allocate(ckd_mul(&size, count, size) ? SIZE_MAX : size, true);
 }
 
 /* The scheduler frees the record of an ended thread outside any thread, where it cannot be halted. */

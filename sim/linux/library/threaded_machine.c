@@ -190,21 +190,22 @@ static size_t draw_bytes(struct machine_dice *dice, bool is_question, void *byte
 
 const struct machine_impl *threaded_machine_wrap(const struct machine_impl *impl) {
     inner = impl;
-    outer = (struct machine_impl){.version = impl->version,
-                                  .supports = impl->supports,
-                                  .size = sizeof(struct machine),
-                                  .start = impl->start != nullptr ? start : nullptr,
-                                  .stop = stop,
-                                  .apply = impl->apply != nullptr ? apply : nullptr,
-                                  .query = impl->query != nullptr ? query : nullptr,
-                                  .save = impl->save != nullptr ? save : nullptr,
-                                  .load = impl->load != nullptr ? load : nullptr,
-                                  .draw = impl->draw != nullptr ? draw : nullptr,
-                                  .invariant = impl->invariant != nullptr ? invariant : nullptr,
-                                  .describe = impl->describe != nullptr ? describe : nullptr,
-                                  .draw_bytes = impl->draw_bytes != nullptr ? draw_bytes : nullptr,
-                                  .query_bytes = impl->query_bytes != nullptr ? query_bytes : nullptr,
-                                  .open = impl->open != nullptr ? open_files : nullptr,
-                                  .applied = impl->applied != nullptr ? applied : nullptr};
+    outer =
+        (struct machine_impl){.version = impl->version,
+                              .supports = impl->supports,
+                              .size = sizeof(struct machine),
+                              .start = impl->start != nullptr ? start : nullptr,
+                              .stop = stop,
+                              .apply = impl->apply != nullptr ? apply : nullptr,
+                              .query = impl->query != nullptr ? query : nullptr,
+                              .save = impl->save != nullptr ? save : nullptr,
+                              .load = impl->load != nullptr ? load : nullptr,
+                              .draw = impl->draw != nullptr ? draw : nullptr,
+                              .invariant = impl->invariant != nullptr ? invariant : nullptr,
+                              .describe = impl->describe != nullptr ? describe : nullptr,
+                              .draw_bytes = impl->draw_bytes != nullptr ? draw_bytes : nullptr,
+                              .query_bytes = impl->query_bytes != nullptr ? query_bytes : nullptr,
+                              .open = impl->open != nullptr ? open_files : nullptr,
+                              .applied = impl->applied != nullptr ? applied : nullptr};
     return &outer;
 }

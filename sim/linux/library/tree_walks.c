@@ -39,7 +39,8 @@ static bool asks(const struct walk *w, int result, int action) {
 static int walk_children(struct walk *w, int level) {
     const int descriptor = openat(w->origin, w->path, O_RDONLY | O_DIRECTORY);
     DIR *directory = descriptor >= 0 ? fdopendir(descriptor) : nullptr;
-    if (directory == nullptr) return errno == ENOENT ? 0 : -1; /* The visitor may have removed it. */
+    if (directory == nullptr)
+        return errno == ENOENT ? 0 : -1; /* The visitor may have removed it. */
     const size_t length = strlen(w->path), base = length + (w->path[length - 1] != '/');
     int result = 0;
     for (const struct dirent *e; result == 0 && (e = readdir(directory)) != nullptr;) {

@@ -95,7 +95,8 @@ long aio_create(long *out) {
 
 long aio_destroy(long context) {
     long count = 0;
-    for (const struct request *r = requests; r != nullptr; r = r->next) count += r->context == context;
+    for (const struct request *r = requests; r != nullptr; r = r->next)
+        count += r->context == context;
     collect(context, count, count, nullptr, DEADLINE_NEVER);
     return 0;
 }

@@ -38,7 +38,8 @@ struct end {
 
 static uint64_t count_ends(const struct fifo *f, bool (*has_kind)(const struct description *)) {
     uint64_t count = 0;
-    for (const struct end *e = f->ends; e != nullptr; e = e->next) count += has_kind(e->description);
+    for (const struct end *e = f->ends; e != nullptr; e = e->next)
+        count += has_kind(e->description);
     return count;
 }
 

@@ -9,7 +9,8 @@
 void lost_files_watch(struct files *f, bool is_on) {
     if (is_on == (f->lost_files != nullptr)) return;
     free(f->lost_files);
-    f->lost_files = is_on ? files_reallocate(nullptr, LOST_FILES_MAX * sizeof *f->lost_files) : nullptr;
+    f->lost_files =
+        is_on ? files_reallocate(nullptr, LOST_FILES_MAX * sizeof *f->lost_files) : nullptr;
     f->lost_file_count = 0;
 }
 

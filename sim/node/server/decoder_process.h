@@ -32,6 +32,7 @@ struct decoder_request {
 void decoder_process_ask(struct decoder_process *p, struct decoder_request request,
                          const void *bytes, struct wire_log *log, struct wire_message route);
 /* `details` are lines that precede the error. */
-[[noreturn]] void decoder_process_fail(struct decoder_process *p, const char *reason, char *details);
+[[noreturn]] void decoder_process_fail(struct decoder_process *p, const char *reason,
+                                       char *details);
 
 #endif

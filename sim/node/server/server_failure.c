@@ -18,7 +18,7 @@ static uint64_t moment_ago(const struct server_node *n) {
 
 /* A fault of the description would end every seed, so it ends the command instead. */
 [[noreturn]] static void end_command(const struct server_node *n, const struct program *p,
-                                  const char *headline) {
+                                     const char *headline) {
     char withheld[WITHHELD_TEXT_SIZE];
     struct text t = text_begin(withheld, sizeof withheld);
     server_withheld_add_recent(&p->withheld, moment_ago(n), "\n", &t);
@@ -72,9 +72,9 @@ void server_report_exit(struct server_node *n, struct program *p, const struct l
     if (is_exit) text_add(&t, "status %u", (unsigned)call->number);
     else text_add(&t, "%s", crash_signal_name((int)call->number));
     if (link_call_data(call)[0] != 0) text_add(&t, " in %s", link_call_data(call));
-    snprintf(reason, sizeof reason, "exits with %s%s%s%s%s", words, function != nullptr ? " in " : "",
-             function != nullptr ? function : "", is_explained ? ": " : "",
-             is_explained ? p->output.headline.text : "");
+    snprintf(reason, sizeof reason, "exits with %s%s%s%s%s", words,
+             function != nullptr ? " in " : "", function != nullptr ? function : "",
+             is_explained ? ": " : "", is_explained ? p->output.headline.text : "");
     if (is_explained) server_output_add_signature(&p->output, &t);
     t = text_begin(kind, sizeof kind);
     text_add(&t, "%s", words);

@@ -148,7 +148,8 @@ static bool is_met(enum need need, const struct profile_request *r) {
     case NEED_SNAPSHOTS: return profile_node(r, node_installs_snapshots);
     case NEED_TCP: return r->has_tcp_faults || profile_node(r, node_is_server);
     case NEED_FILE_ERRORS:
-        return impl != nullptr && node_facts(impl)->is_supervised && node_has(impl, HOST_FILE_ERRORS);
+        return impl != nullptr && node_facts(impl)->is_supervised &&
+               node_has(impl, HOST_FILE_ERRORS);
     case NEED_HIDDEN_LOGS: return r->hides_logs;
     case NEED_POWER_LOSS:
         return impl == nullptr || !node_requires(impl, HOST_NO_CRASHES | HOST_NO_POWER_LOSS);

@@ -222,8 +222,9 @@ static const char *propose_named(struct client_history *l, const struct scenario
     }
     if (!is_new && command->session == 0) command->command += CLIENT_HISTORY_COMMANDS_MAX;
     if (statement->value != 0 && session == nullptr) return "the session was never opened";
-    const char *problem =
-        session == nullptr ? nullptr : propose_in_session(l, session, command, is_new, statement->serial);
+    const char *problem = session == nullptr
+                              ? nullptr
+                              : propose_in_session(l, session, command, is_new, statement->serial);
     if (problem != nullptr) return problem;
     if (is_new) add_command(l, s);
     out->u.request.command = command->command;
@@ -492,7 +493,8 @@ static void note_ended_reads(struct client_history *l, const struct node_effects
         if (client_of(handle) <= CONFIG_CLIENTS_MAX && l->ended_reads[client_of(handle)] < handle)
             l->ended_reads[client_of(handle)] = handle;
         struct client_history_read *read = read_of_handle(l, handle);
-        if (read != nullptr && !effects->reads[i].is_served) read->state = CLIENT_HISTORY_READ_REFUSED;
+        if (read != nullptr && !effects->reads[i].is_served)
+            read->state = CLIENT_HISTORY_READ_REFUSED;
     }
 }
 

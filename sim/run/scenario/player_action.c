@@ -32,7 +32,8 @@ static void set_links(const struct statement *s, struct action *a) {
 static const char *set_sync(const struct player *p, const struct statement *s, struct action *a) {
     uint32_t pending = p->simulator->cluster->disks[a->node].pending;
     a->u.count = s->count == 0 ? pending : (uint32_t)s->count;
-    return pending == 0 || s->count > pending ? player_status_texts[ACTION_TOO_FEW_WRITES] : nullptr;
+    return pending == 0 || s->count > pending ? player_status_texts[ACTION_TOO_FEW_WRITES]
+                                              : nullptr;
 }
 
 static const char *set_packet(struct player *p, const struct statement *s, struct action *a) {

@@ -170,7 +170,8 @@ static const char *const levels[] = {[LEVEL_ROLE] = "level 1",
 
 /* A server's driver may name the leader at level 0, and so may its messages. */
 static enum level level_of_leader(const struct node_impl *impl) {
-    return node_names_leader(impl) || node_facts(impl)->decoder != nullptr ? LEVEL_CALLS : LEVEL_ROLE;
+    return node_names_leader(impl) || node_facts(impl)->decoder != nullptr ? LEVEL_CALLS
+                                                                           : LEVEL_ROLE;
 }
 
 static enum level level_of_check(enum check_id check, const struct node_impl *impl) {

@@ -75,7 +75,8 @@ const char *detect_run(const struct detection *detection) {
     if (!make_slots(&b)) b.problem = describe_os_error();
     while (b.done < trials && !interrupt_signal && b.problem == nullptr) {
         b.has_changed = false;
-        for (uint32_t i = 0; i < b.slot_count && b.problem == nullptr; i++) poll_slot(&b, &b.slots[i]);
+        for (uint32_t i = 0; i < b.slot_count && b.problem == nullptr; i++)
+            poll_slot(&b, &b.slots[i]);
         detection->progress(detection->context, b.done, trials);
         if (b.has_changed) pause_us = 0;
         else subprocess_backoff(&pause_us);

@@ -77,8 +77,9 @@ struct profile_request campaign_request(const struct campaign *c) {
         c->override_count > 0 ? campaign_override_of(c, config_find("tcp-model")) : nullptr;
     struct profile_request request = c->request;
     request.impl = c->impl;
-    request.has_tcp_faults = tcp != nullptr ? tcp->value != TCP_SIMPLE && node_facts(c->impl)->has_tcp
-                                         : node_is_server(c->impl);
+    request.has_tcp_faults = tcp != nullptr
+                                 ? tcp->value != TCP_SIMPLE && node_facts(c->impl)->has_tcp
+                                 : node_is_server(c->impl);
     request.hides_logs = campaign_level(c) < LEVEL_LOG;
     request.hides_roles = campaign_level(c) < LEVEL_ROLE;
     request.lacks_warm_ups = campaign_turns_off(c, "warm-up");

@@ -5,7 +5,7 @@ const struct outcome *harmless_loop_run(const struct harmless_loop *loop) {
     for (;;) {
         const struct outcome *outcome = loop->run(loop->context);
         if (outcome == nullptr || (outcome->kind != OUTCOME_VIOLATED &&
-                                (outcome->kind != OUTCOME_STALLED || loop->ignores_all)))
+                                   (outcome->kind != OUTCOME_STALLED || loop->ignores_all)))
             return outcome;
         const struct known_entry *entry =
             loop->ignores_all ? nullptr : known_find_harmless(loop->known, outcome);

@@ -68,7 +68,8 @@ static size_t count_lines(const char *text) {
 static void append_variant(struct listed_finding *f, const char *variant) {
     char *base = f->signature;
     if (variant == nullptr) return;
-    if (asprintf(&f->signature, "%s" VARIANT_SEPARATOR "%s", base, variant) < 0) exit_if_null(nullptr);
+    if (asprintf(&f->signature, "%s" VARIANT_SEPARATOR "%s", base, variant) < 0)
+        exit_if_null(nullptr);
     free(base);
 }
 

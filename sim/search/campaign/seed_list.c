@@ -74,7 +74,8 @@ static const char *parse_item(const char *text, struct seed_list *out) {
     if (at != nullptr && *at == '/') at = parse_number(at + 1, seed_max, &stride);
     if (at == nullptr || last < first || stride == 0) return nullptr;
     uint64_t count = (last - first) / stride + 1;
-    if (seed_list_count(out) > seed_max - (count - 1)) return nullptr; /* The total would overflow. */
+    if (seed_list_count(out) > seed_max - (count - 1))
+        return nullptr; /* The total would overflow. */
     add_range(out, (struct seed_range){.first = first, .count = count, .stride = stride});
     return at;
 }

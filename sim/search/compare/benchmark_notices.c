@@ -126,7 +126,8 @@ void benchmark_add_poor_service(const struct poor_service *s, const char *again,
         add_amount(&t, s->figure, s->limit);
         if (s->figure == FIGURE_TIME) text_add(&t, " ms");
     }
-    if (again != nullptr) text_add(&t, "; replay %s: ", s->reference_run != nullptr ? "both" : "it");
+    if (again != nullptr)
+        text_add(&t, "; replay %s: ", s->reference_run != nullptr ? "both" : "it");
     else text_add(&t, "; its scenario could not be saved");
     verdict_add(v, EXIT_PASSED, "poor-service", "%s%s", text, again != nullptr ? again : "");
 }

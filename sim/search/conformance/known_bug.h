@@ -27,8 +27,9 @@ struct known_bug_result {
     enum known_bug_verdict verdict;
     /* What the node lacks (requirement.h), or nullptr. */
     const char *missing;
-    const char *assumption; /* What may explain an unmet expectation, in the same form, or nullptr. */
-    bool is_early; /* BUG_INCONCLUSIVE: a check fired before the precondition was reached. */
+    const char
+        *assumption; /* What may explain an unmet expectation, in the same form, or nullptr. */
+    bool is_early;   /* BUG_INCONCLUSIVE: a check fired before the precondition was reached. */
     /* BUG_INCONCLUSIVE: the node has died or panicked, or has broken another rule after the precondition. */
     bool has_other_bug;
     const char *path; /* Of the scenario; borrowed. */

@@ -64,8 +64,8 @@ static const char *reason_to_skip(const struct node_test *test, const struct sub
 
 static enum node_test_setup outcome_of_setup(const struct node_test *test) {
     if (scenario_find(&test->scenario, FORM_SETUP) == nullptr) return NODE_SETUP_NONE;
-    bool has_failed =
-        !test->result.has_died && requirement_of_setup(&test->scenario, &test->result.play) != nullptr;
+    bool has_failed = !test->result.has_died &&
+                      requirement_of_setup(&test->scenario, &test->result.play) != nullptr;
     return has_failed ? NODE_SETUP_FAILED : NODE_SETUP_PASSED;
 }
 
@@ -202,7 +202,8 @@ static bool finish_test(void *context, size_t index, const struct job_result *re
         test->difference = test->unconfirmed;
         return r->handler(r->context, test);
     }
-    if (test->missing == nullptr && !try_other_setups(r, test, r->sources[index].text)) return false;
+    if (test->missing == nullptr && !try_other_setups(r, test, r->sources[index].text))
+        return false;
     if (test->missing == nullptr && !decide_test(r->node, test)) return false;
     skip_if_cut_short(test, r->tests);
     return r->handler(r->context, test);

@@ -28,24 +28,25 @@ struct explore_step {
     struct transition transition;    /* Unless it is a delivery. */
 };
 
-/* The effect of a transition. */
-struct step_result {
-    uint8_t scope;         /* enum outcome_scope */
-    uint8_t bound;         /* enum bound */
-    node_id node;          /* The node that took the transition. */
-    bool may_change_world; /* Not local, or checks_electing_term() changes. */
-    uint32_t sent_count;
-    uint32_t world, part;
-    /* The packets that leave, in ascending order. With OUTCOME_ALL, the parts of all nodes follow. */
-    uint32_t words[];
-};
-enum outcome_scope {
+enum outcome_scope : uint8_t {
     OUTCOME_NONE,  /* A self-loop: it changes and sends nothing. */
     OUTCOME_LOCAL, /* Only the node has changed. */
     OUTCOME_NODE,  /* Only the node and the world have changed. */
     OUTCOME_ALL,
     OUTCOME_BY_PROJECTIONS, /* It depends on other nodes: see transition_cache.h. */
     OUTCOME_BY_PARTS
+};
+
+/* The effect of a transition. */
+struct step_result {
+    enum outcome_scope scope;
+    enum bound bound;
+    node_id node;          /* The node that took the transition. */
+    bool may_change_world; /* Not local, or checks_electing_term() changes. */
+    uint32_t sent_count;
+    uint32_t world, part;
+    /* The packets that leave, in ascending order. With OUTCOME_ALL, the parts of all nodes follow. */
+    uint32_t words[];
 };
 constexpr int STEP_RESULT_SIZE_MIN = sizeof(struct step_result) / sizeof(uint32_t);
 constexpr int STEP_RESULT_SIZE_MAX = STEP_RESULT_SIZE_MIN + NODE_MAX + NETWORK_PACKETS_MAX;

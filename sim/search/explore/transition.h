@@ -12,7 +12,7 @@
 #include "raftsim/disk.h"
 #include "run/seed/run.h"
 
-enum bound {
+enum bound : uint8_t {
     BOUND_TIMEOUTS,   /* Election timers that fire. */
     BOUND_HEARTBEATS, /* Heartbeat timers that fire. */
     BOUND_PROPOSALS,  /* Commands that a leader is asked for. */

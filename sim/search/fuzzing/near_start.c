@@ -109,7 +109,8 @@ static bool is_general(const struct scenario *s, const struct campaign *c) {
     }
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != nullptr; fault++)
         if (config_get(&setup.settings.config, config_find(fault->field)) != 0) return false;
-    if (scenario_find(s, FORM_NODE) != nullptr && strcmp(setup.node, c->impl->name) != 0) return false;
+    if (scenario_find(s, FORM_NODE) != nullptr && strcmp(setup.node, c->impl->name) != 0)
+        return false;
     return setup.is_manual && !scenario_expects_failure(s) && nodes >= c->request.nodes_min &&
            nodes <= c->request.nodes_max;
 }

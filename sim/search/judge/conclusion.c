@@ -77,7 +77,7 @@ void conclusion_draw(const struct common_options *o, const struct summary *s, st
     v->claims = claims_make(&(struct claimed_runs){
         .campaign = c,
         .violated = s->differential != nullptr ? differential_violated_checks(s->differential)
-                                            : known_violated_checks(c->known),
+                                               : known_violated_checks(c->known),
         .counts = &evidence,
         .has_passed = v->code == EXIT_PASSED && passed > 0,
         .has_other_runs = passed < t->runs,

@@ -41,7 +41,8 @@ static bool has_case_of_check(const struct case_counts *cases, enum check_id che
 static const char *find_missed_case(const struct scenario *s, const struct case_counts *cases) {
     FOR_EACH_MESSAGE (m)
         if (kept_test_covers(message_signature(m).text, kept_test_signature(s)))
-            return case_count_of(cases, m) > 0 ? nullptr : case_table[message_table[m].judges].meaning;
+            return case_count_of(cases, m) > 0 ? nullptr
+                                               : case_table[message_table[m].judges].meaning;
     return has_case_of_check(cases, check_of(s)) ? nullptr : "its check applies";
 }
 

@@ -97,7 +97,8 @@ static void describe(const struct saved_replay *r, struct finding *f) {
 }
 
 static void judge(const struct saved_replay *r, struct verdict *v) {
-    const struct outcome_text text = outcome_describe(r->end.has_failed ? &r->end.outcome : nullptr);
+    const struct outcome_text text =
+        outcome_describe(r->end.has_failed ? &r->end.outcome : nullptr);
     if (r->end.outcome.kills > 0) output_remark("the run was killed externally, and restarted");
     if (!is_same(r, text.outcome)) report_mismatch(r, text.outcome, v);
     else if (r->end.has_failed) verdict_add_outcome(v, &r->end.outcome);

@@ -15,8 +15,8 @@ void strategy_timed_input(struct session *a, const struct strategy *row, struct 
     if (!session_convert_input(a, &s)) return;
     session_begin_search(a, &r, &s);
     budget = (struct budget){.limit = a->budget.limit / 2};
-    r.has_failure =
-        k->candidate != nullptr && k->played != nullptr && shrink_timed_reproduce(k, 0, row->variants);
+    r.has_failure = k->candidate != nullptr && k->played != nullptr &&
+                    shrink_timed_reproduce(k, 0, row->variants);
     budget.limit = 2 * a->budget.limit;
     if (r.has_failure) shrink_timed_run(k);
     s = session_end(a);

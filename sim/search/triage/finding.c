@@ -41,7 +41,8 @@ const struct nondeterminism *finding_nondeterminism(const struct finding *f) {
 }
 
 const struct violation *finding_violation(const struct finding *f) {
-    return f->shrunk.failure != nullptr ? &f->shrunk.failure->violation : &f->outcome.result.violation;
+    return f->shrunk.failure != nullptr ? &f->shrunk.failure->violation
+                                        : &f->outcome.result.violation;
 }
 
 const struct description *finding_description(const struct finding *f) {
@@ -99,7 +100,8 @@ static void save_verdict(struct finding *f) {
 static void take_harm(struct finding *f) {
     struct harm *harm = &f->outcome.result.violation.harm;
     if (f->shrunk.state == nullptr) return;
-    *harm = f->shrunk.failure != nullptr ? f->shrunk.failure->violation.harm : f->shrunk.state->harm;
+    *harm =
+        f->shrunk.failure != nullptr ? f->shrunk.failure->violation.harm : f->shrunk.state->harm;
     harm->step = 0;
     if (harm->kind == HARM_VIOLATION && f->outcome.result.violation.needs_harm) save_verdict(f);
 }

@@ -62,7 +62,8 @@ bool fuzz_starts_read(struct common_options *o, char **paths, size_t count,
             return output_fail("%s: expected a scenario; 'raftsim shrink' makes one of a saved run",
                                path);
         s->input = near_corpus_read(path, stderr);
-        const struct node_impl *impl = s->input != nullptr ? find_node(&given, path, s->input) : nullptr;
+        const struct node_impl *impl =
+            s->input != nullptr ? find_node(&given, path, s->input) : nullptr;
         if (impl == nullptr) return false;
         if (out->fitting == 0) campaign_set_node(&o->campaign, impl);
         s->missing = strcmp(impl->name, o->campaign.impl->name) == 0

@@ -15,7 +15,8 @@ static const struct node_impl *add_machine(const struct common_options *o, const
                                            const char *name, const struct node_impl *node) {
     struct node_problem problem = {"--model needs a state machine; add --machine"};
     struct node_name parts;
-    if (!node_name_parse(node_has_machine(node) && o->machine == nullptr ? node->name : name, &parts))
+    if (!node_name_parse(node_has_machine(node) && o->machine == nullptr ? node->name : name,
+                         &parts))
         parts.machine[0] = parts.model[0] = 0;
     const char *machine = o->machine != nullptr ? o->machine : parts.machine;
     const char *model = o->model != nullptr ? o->model : parts.model;

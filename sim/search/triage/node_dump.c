@@ -88,8 +88,9 @@ static void save_nodes(struct observer *observer, const struct cluster *c,
         char path[PATH_MAX];
         snprintf(path, sizeof path, "%s/n%u", dump->directory, id);
         files_copy(copy, c->disk_driver->files(c, id), false);
-        is_saved = copy_directory(copy, path, strlen(path) + 1) &&
-                   (!c->processes[id].is_alive || server_process_of(id) == nullptr || save_core(id));
+        is_saved =
+            copy_directory(copy, path, strlen(path) + 1) &&
+            (!c->processes[id].is_alive || server_process_of(id) == nullptr || save_core(id));
     }
     dump->is_complete = is_saved;
     files_free(copy);

@@ -267,7 +267,8 @@ void repetition_free(struct repetition *r) { finding_table_free(&r->diagnosed); 
 /* A scenario may fail without a signature. Its statement then stands for one. */
 static struct run_end end_of(const struct job *job, const struct job_result *r) {
     struct run_end end = outcome_run_end(&r->outcome, r->has_failed);
-    if (job->scenario != nullptr && r->has_failed && !r->has_died && r->play.outcome != PLAY_VIOLATED)
+    if (job->scenario != nullptr && r->has_failed && !r->has_died &&
+        r->play.outcome != PLAY_VIOLATED)
         snprintf(end.signature, sizeof end.signature, "%s/line-%u", scenario_outcome(r),
                  job->scenario->statements[r->play.statement].line);
     return end;

@@ -16,7 +16,7 @@ struct scenario_report {
     const struct nondeterminism *nondeterminism; /* The repetition differed; nullptr: it did not. */
     const struct trace_ring *trace; /* The last actions before the failure; nullptr: none. */
     const char *program;            /* The name of the program, as it was typed. */
-    const char *report_command;     /* The command that writes its HTML report; nullptr: none does. */
+    const char *report_command; /* The command that writes its HTML report; nullptr: none does. */
     /* The violation of a traced run, whose evidence has its packets; nullptr: that of the result. */
     const struct violation *traced;
     const char *log_lines;   /* As in struct description; may be nullptr. */

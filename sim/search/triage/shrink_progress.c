@@ -55,7 +55,8 @@ static void show_progress(struct watch *w, const struct shrink_result *r) {
 static void on_progress(void *context, const struct shrink_result *r) {
     struct watch *w = context;
     if (progress_line_is_due(&w->line)) show_progress(w, r);
-    if (w->path == nullptr || r->version == w->saved_version || r->seconds <= w->saved_at + 1) return;
+    if (w->path == nullptr || r->version == w->saved_version || r->seconds <= w->saved_at + 1)
+        return;
     w->saved_version = r->version;
     w->saved_at = r->seconds;
     if (!store_is_stream(w->path)) save_text(w, r);

@@ -15,7 +15,8 @@
 static bool is_of_entry(const struct stored_finding *f) {
     char signature[OUTCOME_SIGNATURE_MAX];
     outcome_signature(&f->outcome, signature);
-    return f->entry != nullptr && known_accepts(f->entry, signature, &f->outcome.result.circumstances);
+    return f->entry != nullptr &&
+           known_accepts(f->entry, signature, &f->outcome.result.circumstances);
 }
 
 static bool play(struct stored_finding *f, const struct job *job) {
@@ -65,12 +66,12 @@ bool stored_finding_replay(struct stored_finding *f, const struct common_options
     job.hang_seconds = o->campaign.hang_seconds;
     if (f->tracing != nullptr) job.trace = &f->tracing->trace;
     struct replay replay = {.stored = f, .job = &job};
-    harmless_loop_run(
-        &(struct harmless_loop){.known = f->known,
-                                .ignored = f->ignored != nullptr ? f->ignored : &(struct ignored){0},
-                                .run = replay_once,
-                                .on_ignored = ignore_in_scenario,
-                                .context = &replay});
+    harmless_loop_run(&(struct harmless_loop){
+        .known = f->known,
+        .ignored = f->ignored != nullptr ? f->ignored : &(struct ignored){0},
+        .run = replay_once,
+        .on_ignored = ignore_in_scenario,
+        .context = &replay});
     return replay.is_done;
 }
 

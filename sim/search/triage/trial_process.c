@@ -64,12 +64,12 @@ static bool run_trial(void *context, const struct trial_request *request,
     if (t.is_cut || interrupt_signal) return false;
 
     struct subprocess child;
-    const struct subprocess_program shell = {.arguments =
-                                                 (const char *[]){"/bin/sh", "-c", command, nullptr},
-                                             .variable = variable,
-                                             .value = file,
-                                             .prepare = inherit_file,
-                                             .context = trials};
+    const struct subprocess_program shell = {
+        .arguments = (const char *[]){"/bin/sh", "-c", command, nullptr},
+        .variable = variable,
+        .value = file,
+        .prepare = inherit_file,
+        .context = trials};
     memory->is_done = memory->watch.has_difference = false;
     memory->result = (struct trial_result){0};
     memory->watch.is_repeat = trials->count++ > 0;

@@ -30,7 +30,8 @@ enum exit_code command_adapters(const struct options *o) {
         output_remark("unexpected argument '%s'; see 'raftsim adapters --help'", o->files[0]);
         return EXIT_USAGE;
     }
-    if (o->file_count == 1 || (o->file_count == 0 && (o->checkout != nullptr || o->is_for_fuzzer))) {
+    if (o->file_count == 1 ||
+        (o->file_count == 0 && (o->checkout != nullptr || o->is_for_fuzzer))) {
         output_remark("expected 'adapters build NAME'; 'raftsim adapters' lists the names");
         return EXIT_USAGE;
     }

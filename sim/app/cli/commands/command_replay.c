@@ -32,9 +32,9 @@ static bool export_file(const struct options *o, struct verdict *v) {
         return output_fail("--dump needs a single file");
     struct run_file file;
     if (!run_file_open(&file, &o->common, o->file)) return false;
-    bool is_saved =
-        (o->common.export == nullptr || run_file_export(&o->common, file.run, v)) &&
-        (o->common.dump == nullptr || node_dump_run(shrink_input_job(&file.run), o->common.dump, v));
+    bool is_saved = (o->common.export == nullptr || run_file_export(&o->common, file.run, v)) &&
+                    (o->common.dump == nullptr ||
+                     node_dump_run(shrink_input_job(&file.run), o->common.dump, v));
     run_file_close(&file);
     return is_saved;
 }

@@ -33,10 +33,10 @@ static bool check_base(const struct options *o) {
 
 static bool check_run_options(const struct options *o) {
     bool has_after = o->common.campaign.after.range_count > 0;
-    const char *single = o->common.has_trace        ? "--trace"
+    const char *single = o->common.has_trace           ? "--trace"
                          : o->common.export != nullptr ? "--export"
-                         : has_after                ? "--after"
-                                                    : nullptr;
+                         : has_after                   ? "--after"
+                                                       : nullptr;
     if (single != nullptr && o->common.campaign.first != o->common.campaign.last)
         return output_fail("%s needs a single seed; use --seed", single);
     if (has_after && o->common.export != nullptr)
@@ -45,8 +45,8 @@ static bool check_run_options(const struct options *o) {
     if (o->progress != nullptr && o->common.campaign.shards > 1)
         return output_fail("--continue cannot be used with --shard, because shards stop at "
                            "different seeds; use --seeds instead");
-    const char *fixed = single != nullptr                  ? single
-                        : o->progress != nullptr           ? "--continue"
+    const char *fixed = single != nullptr               ? single
+                        : o->progress != nullptr        ? "--continue"
                         : o->common.campaign.shards > 1 ? "--shard"
                         : o->common.updates_rates       ? "--update-rates"
                                                         : nullptr;

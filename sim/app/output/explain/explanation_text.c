@@ -134,7 +134,8 @@ static void print_items(struct section *s, const char *subject, const char *item
 static void print_scope(struct section *s, const struct topic *topic, enum explanation_part part,
                         enum scope_kind scope) {
     for (const struct explanation *e = explanation_table; e->text != nullptr; e++)
-        if (e->part == part && explanation_scope(e, topic) == scope) print_items(s, nullptr, e->text);
+        if (e->part == part && explanation_scope(e, topic) == scope)
+            print_items(s, nullptr, e->text);
 }
 
 /* A check includes the details of all its messages. */

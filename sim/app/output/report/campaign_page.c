@@ -30,7 +30,8 @@ static bool find_report(const struct campaign_page *page, struct json_object *ro
     const char *report = json_member_text(row, "report");
     char path[PATH_MAX];
     bool is_found = false;
-    for (size_t i = 0; report != nullptr && !is_found && i < sizeof places / sizeof places[0]; i++) {
+    for (size_t i = 0; report != nullptr && !is_found && i < sizeof places / sizeof places[0];
+         i++) {
         snprintf(path, sizeof path, "%s/%s", places[i], report);
         is_found = path_from(page->site, path, link, PATH_MAX);
     }

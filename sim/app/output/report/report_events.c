@@ -83,7 +83,8 @@ static bool save_events(const struct event_format *format, enum store_kind kind,
     bool is_complete = out != nullptr && write_events(format, r, run, out);
     shared_memory_free(r, sizeof *r);
     if (out != nullptr && store_close(&store, out, is_complete, &error)) return true;
-    if (out == nullptr || is_complete) output_remark("%s", error.text); /* Otherwise it was printed. */
+    if (out == nullptr || is_complete)
+        output_remark("%s", error.text); /* Otherwise it was printed. */
     return false;
 }
 

@@ -59,15 +59,17 @@ static bool read_entry(const struct site *site, const char *file, const struct s
     name += strspn(name, "/");
     path_beside(name, strcmp(name, "index.scn") == 0 ? "-story.html" : ".html", path, sizeof path);
     const char *slash = strrchr(name, '/');
-    *out = (struct gallery_item){.file = strdup(file),
-                                 .path = strdup(path),
-                                 .group = strndup(name, slash == nullptr ? 0 : (size_t)(slash - name)),
-                                 .name = strdup(name),
-                                 .title = head_of(scenario, FORM_TITLE, name),
-                                 .reference = head_of(scenario, FORM_REFERENCE, ""),
-                                 .covers = covers_of(scenario)};
-    return out->file != nullptr && out->path != nullptr && out->group != nullptr && out->name != nullptr &&
-           out->title != nullptr && out->reference != nullptr && out->covers != nullptr;
+    *out =
+        (struct gallery_item){.file = strdup(file),
+                              .path = strdup(path),
+                              .group = strndup(name, slash == nullptr ? 0 : (size_t)(slash - name)),
+                              .name = strdup(name),
+                              .title = head_of(scenario, FORM_TITLE, name),
+                              .reference = head_of(scenario, FORM_REFERENCE, ""),
+                              .covers = covers_of(scenario)};
+    return out->file != nullptr && out->path != nullptr && out->group != nullptr &&
+           out->name != nullptr && out->title != nullptr && out->reference != nullptr &&
+           out->covers != nullptr;
 }
 
 /* On success the caller frees the scenario, from which the run borrows. */
@@ -223,7 +225,8 @@ static bool write_index(const struct site *site) {
                                             .picture = s->picture};
     }
     const char *about = gallery_guide_about(&site->guide, ".");
-    struct gallery gallery = {.title = about != nullptr ? "Raft by example" : site->input->directory,
+    struct gallery gallery = {.title =
+                                  about != nullptr ? "Raft by example" : site->input->directory,
                               .about = about,
                               .entries = entries,
                               .count = site->count,

@@ -92,7 +92,8 @@ bool report_run_replay(struct report_run *r, struct observer *observer,
     job.observer = job.conclude != nullptr ? &faults.observer : observer;
     job.machines = about->machines;
     /* If a crash is expected, the expectations are skipped, so that the report shows that crash. */
-    if (job.scenario != nullptr && !r->is_lenient && scenario_find(job.scenario, FORM_DEATH) == nullptr)
+    if (job.scenario != nullptr && !r->is_lenient &&
+        scenario_find(job.scenario, FORM_DEATH) == nullptr)
         job.verdict = JOB_AS_WRITTEN;
     const bool has_harm = job.scenario != nullptr && about->violation.harm.kind != HARM_NONE;
     if (has_harm) job = scenario_harm_job(&job, job.first);

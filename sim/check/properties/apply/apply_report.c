@@ -102,7 +102,7 @@ static uint64_t term_of_due_command(const struct checks *k, node_id id, uint64_t
                                     uint64_t command) {
     const struct node_shadow *n = &k->nodes[id];
     const struct chain_entry *e = committed_at(k, index);
-    tree_id record = e != nullptr              ? e->record
+    tree_id record = e != nullptr           ? e->record
                      : n->unseen.is_current ? chain_record_in(&k->chain, &n->memory, index)
                                             : 0;
     return record != 0 && record_of(k, record)->command == command ? record_of(k, record)->term : 0;

@@ -59,7 +59,8 @@ static bool is_behind_view(struct log_key log, const struct node_view *v) {
 /* The proof compares the candidate's log only with the entries that the voter has acknowledged. These
  * are durable, and it acknowledges no further ones of an earlier term. */
 static bool is_behind_durable_log(const struct checks *k, node_id voter, struct log_key log) {
-    const struct node_view *durable = sees(k, SEES_PROBES) ? durable_view(k->cluster, voter) : nullptr;
+    const struct node_view *durable =
+        sees(k, SEES_PROBES) ? durable_view(k->cluster, voter) : nullptr;
     return durable == nullptr || is_behind_view(log, durable);
 }
 

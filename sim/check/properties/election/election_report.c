@@ -16,8 +16,9 @@ static const struct history_event *election_start(const struct checks *k,
     const struct history_event *start = history_role(k, o->node, o->after->term, NODE_CANDIDATE);
     if (start != nullptr || !sees(k, SEES_WHOLE_EVENTS)) return start;
     start = history_term(k, o->node, o->after->term);
-    return start != nullptr && start->type == HISTORY_CHANGE && start->role == NODE_LEADER ? start
-                                                                                        : nullptr;
+    return start != nullptr && start->type == HISTORY_CHANGE && start->role == NODE_LEADER
+               ? start
+               : nullptr;
 }
 
 /* Returns a step before which the node has sent no vote for the new leader. */
@@ -258,7 +259,8 @@ void election_report_undurable(struct checks *k, const struct observation *o, no
 /* Returns a node that has voted for both candidates; 0: none is known. */
 static node_id find_double_voter(const struct checks *k, uint64_t term, node_id a, node_id b) {
     for (node_id id = 1; id <= k->node_count; id++)
-        if (history_vote(k, id, term, a) != nullptr && history_vote(k, id, term, b) != nullptr) return id;
+        if (history_vote(k, id, term, a) != nullptr && history_vote(k, id, term, b) != nullptr)
+            return id;
     return 0;
 }
 

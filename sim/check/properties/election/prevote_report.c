@@ -116,7 +116,8 @@ void prevote_report_election(struct checks *k, const struct observation *o, node
     struct minority lacking = shadow_minority(members, valid);
     check_fail(&k->found, MESSAGE_TOO_FEW_PREVOTES, .node = o->node, .term = o->after->term,
                .count = lacking.count, .size = lacking.size, .group = lacking.kind,
-               .reason = t.length > 0 ? reason : nullptr, .rule = history_missing_members(k, o->node));
+               .reason = t.length > 0 ? reason : nullptr,
+               .rule = history_missing_members(k, o->node));
     check_variant(&k->found, variant);
     history_cite_cause(k, o);
     const struct history_event *request =

@@ -47,7 +47,8 @@ static uint64_t carried_term(const struct checks *k, const struct observation *o
 /* The node has the vote since it cast it, or since it restarted with it. */
 static void cite_previous_vote(struct checks *k, const struct observation *o) {
     const struct history_event *vote = history_vote(k, o->node, o->before->term, o->before->vote);
-    history_cite_from(k, o->node, vote != nullptr ? vote : history_term(k, o->node, o->before->term));
+    history_cite_from(k, o->node,
+                      vote != nullptr ? vote : history_term(k, o->node, o->before->term));
     history_cite_cause(k, o);
     check_clue(&k->found, CLUE_CARRIED_VOTE, carried_term(k, o) != 0);
     consequence_of_lost_vote(k, o->node, o->before->vote, o->before->term);

@@ -121,7 +121,8 @@ static void cite_transfer(struct checks *k, const struct goal *g) {
     if (cluster_view(k->cluster, g->transfer.target)->term <= g->term) return;
     FOR_EACH_NODE (id,
                    k->cluster->live_quorum & ~node_bit(g->leader) & ~node_bit(g->transfer.target))
-        if (history_vote(k, id, g->term + 1, g->transfer.target) == nullptr) history_cite_state(k, id);
+        if (history_vote(k, id, g->term + 1, g->transfer.target) == nullptr)
+            history_cite_state(k, id);
 }
 
 /* A leader that gives up a transfer usually does so on a timer, and then accepts commands again. */

@@ -46,11 +46,12 @@ void match_report_untrue(struct checks *k, node_id id, node_id peer) {
     uint64_t match = k->nodes[id].match[peer], term = cluster_view(k->cluster, id)->term;
     tree_id record = chain_record_in(&k->chain, &k->nodes[id].memory, match);
     uint64_t set_step = match_step(k, id, peer);
-    check_fail(
-        &k->found, MESSAGE_MATCH_NOT_DURABLE, .node = id, .term = term, .peer = peer,
-        .index = match, .node_step = set_step != k->found.step ? set_step : 0,
-        .last = k->nodes[id].memory.last, .entry = record != 0 ? record_text(k, record).text : nullptr,
-        .reason = record != 0 ? missing_copies_text(k, node_bit(peer), match, record).text : nullptr);
+    check_fail(&k->found, MESSAGE_MATCH_NOT_DURABLE, .node = id, .term = term, .peer = peer,
+               .index = match, .node_step = set_step != k->found.step ? set_step : 0,
+               .last = k->nodes[id].memory.last,
+               .entry = record != 0 ? record_text(k, record).text : nullptr,
+               .reason = record != 0 ? missing_copies_text(k, node_bit(peer), match, record).text
+                                     : nullptr);
     const enum variant_id variant = classify(k, id, peer, record);
     check_variant(&k->found, variant);
     cite_created(k, record);

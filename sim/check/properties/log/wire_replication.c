@@ -122,7 +122,7 @@ static bool judge_entry(struct wire_checker *w, wire_id id, const struct term_re
     const struct arrival *snapshot = wire_snapshot_arrival(w, node, index);
     const struct arrival *first =
         snapshot != nullptr && (entry->message == 0 || snapshot->step < entry->step) ? snapshot
-                                                                                  : entry;
+                                                                                     : entry;
     if (first->message == 0) {
         report_unsent(w, id, t, index);
         return false;

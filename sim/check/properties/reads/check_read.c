@@ -70,7 +70,8 @@ static void check_lease(struct checks *k, const struct observation *o,
 static void check_newer_leader(struct checks *k, const struct observation *o,
                                const struct read_record *read) {
     const struct leader_record *newest = leader_of(k, k->term_max);
-    if (newest != nullptr && newest->term > o->after->term && has_begun_after(k, read, newest->step))
+    if (newest != nullptr && newest->term > o->after->term &&
+        has_begun_after(k, read, newest->step))
         read_report_stale_lease(k, o, newest);
 }
 

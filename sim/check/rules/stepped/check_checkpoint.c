@@ -363,7 +363,8 @@ static void save_clients(const struct checks *k, struct bytes_writer *w) {
     for (uint32_t i = 0; i <= CONFIG_CLIENTS_MAX; i++) {
         const struct client_shadow *s = &k->clients[i];
         const struct client_operation *read =
-            s->read != 0 ? operations_find(&k->outcomes.operations, OPERATION_READ, s->read) : nullptr;
+            s->read != 0 ? operations_find(&k->outcomes.operations, OPERATION_READ, s->read)
+                         : nullptr;
         const bool is_pending = read != nullptr && !read->is_answered;
         bytes_put(w, s->number);
         if (s->number != 0) bytes_put_word(w, s->executed);

@@ -197,7 +197,8 @@ bool perform_with(struct action action, const struct op *ops) {
 }
 
 void complete(node_id id) {
-    cr_assert(perform_with((struct action){.type = ACTION_SYNC, .node = id, .u.count = 1}, nullptr));
+    cr_assert(
+        perform_with((struct action){.type = ACTION_SYNC, .node = id, .u.count = 1}, nullptr));
 }
 
 void crash(node_id id, uint32_t kept) {
@@ -212,7 +213,8 @@ void restart(node_id id) {
 
 bool deliver(node_id source, node_id target) {
     return perform_with(
-        (struct action){.type = ACTION_DELIVER, .source = source, .node = target, .nth = 1}, nullptr);
+        (struct action){.type = ACTION_DELIVER, .source = source, .node = target, .nth = 1},
+        nullptr);
 }
 
 void store(node_id id) {

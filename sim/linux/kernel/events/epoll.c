@@ -114,8 +114,9 @@ static int set_events(struct watch *watch, const struct epoll_event *event) {
 /* EPOLLEXCLUSIVE allows a wake-up of several instances, so it needs no code. */
 static int control(struct watch key, int operation, const struct epoll_event *event) {
     struct watch **link = &watches;
-    while (*link != nullptr && ((*link)->instance != key.instance || (*link)->target != key.target ||
-                             (*link)->descriptor != key.descriptor))
+    while (*link != nullptr &&
+           ((*link)->instance != key.instance || (*link)->target != key.target ||
+            (*link)->descriptor != key.descriptor))
         link = &(*link)->next;
     switch (operation) {
     case EPOLL_CTL_ADD:

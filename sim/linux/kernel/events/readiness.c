@@ -15,7 +15,8 @@ int readiness_open(const struct waitable *type, size_t size, int flags) {
                                          .flags = flags & ~O_CLOEXEC,
                                          .waitable = type,
                                          .state = calloc(1, size)};
-    return contents.state != nullptr ? descriptor_open(contents, (flags & O_CLOEXEC) != 0) : -ENOMEM;
+    return contents.state != nullptr ? descriptor_open(contents, (flags & O_CLOEXEC) != 0)
+                                     : -ENOMEM;
 }
 
 void *readiness_state(const struct description *d, const struct waitable *type) {

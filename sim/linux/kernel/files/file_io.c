@@ -7,6 +7,7 @@
 #include "page_cache.h"
 
 #include <fcntl.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <sys/sendfile.h>
 #include <sys/stat.h>
@@ -167,7 +168,7 @@ static long seek_target(const struct description *d, off_t offset, int whence) {
     if (whence != SEEK_SET && whence != SEEK_CUR && whence != SEEK_END) return -EINVAL;
     const long base = whence == SEEK_SET ? 0 : whence == SEEK_CUR ? (long)d->offset : size;
     long target;
-    return __builtin_add_overflow(base, offset, &target) || target < 0 ? -EINVAL : target;
+    return ckd_add(&target, base, offset) || target < 0 ? -EINVAL : target;
 }
 
 REPLACES off_t lseek(int descriptor, off_t offset, int whence) {

@@ -4,6 +4,7 @@
 #include "linux/kernel/threads/scheduler.h"
 
 #include <limits.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <sys/file.h>
 #include <unistd.h>
@@ -71,7 +72,8 @@ static int set_lock(struct description *d, const struct lock *request, bool may_
     if (!may_wait && find_conflict(request) != nullptr) return -EAGAIN;
     description_hold(d);
     while (find_conflict(request) != nullptr)
-        scheduler_wait((struct wait){WAIT_FILE_LOCK, (const void *)&locks, DEADLINE_NEVER, nullptr});
+        scheduler_wait(
+            (struct wait){WAIT_FILE_LOCK, (const void *)&locks, DEADLINE_NEVER, nullptr});
     int error = unlock(request);
     if (error == 0 && request->type != F_UNLCK) error = add(*request);
     description_release(d);
@@ -102,10 +104,9 @@ static int parse_range(const struct description *d, const struct flock *given, s
     else if (given->l_whence == SEEK_END && d->kind == DESCRIPTION_FILE)
         base = kernel_host->size(kernel_host, d->file);
     else if (given->l_whence != SEEK_SET) return -EINVAL;
-    if (__builtin_add_overflow(base, given->l_start, &out->first)) return -EOVERFLOW;
+    if (ckd_add(&out->first, base, given->l_start)) return -EOVERFLOW;
     if (out->first < 0) return -EINVAL;
-    if (given->l_len > 0 && __builtin_add_overflow(out->first, given->l_len - 1, &out->last))
-        return -EOVERFLOW;
+    if (given->l_len > 0 && ckd_add(&out->last, out->first, given->l_len - 1)) return -EOVERFLOW;
     if (given->l_len < 0) {
         out->last = out->first - 1;
         out->first += given->l_len;

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <limits.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,7 +10,7 @@ long vector_allocate(const struct iovec *parts, size_t count, char **out) {
     if (count > IOV_MAX) return -EINVAL;
     long size = 0;
     for (size_t i = 0; i < count; i++)
-        if (__builtin_add_overflow(size, parts[i].iov_len, &size)) return -EINVAL;
+        if (ckd_add(&size, size, parts[i].iov_len)) return -EINVAL;
     *out = malloc((size_t)size + 1);
     return *out != nullptr ? size : -ENOMEM;
 }

@@ -14,7 +14,7 @@
 static struct socket *first_unaccepted(const struct socket *listener) {
     struct socket *s = sockets;
     while (s != nullptr && (s->listener != listener ||
-                         (s->stream.is_half_open && listener->phase == SOCKET_LISTENING)))
+                            (s->stream.is_half_open && listener->phase == SOCKET_LISTENING)))
         s = s->next;
     return s;
 }

@@ -149,7 +149,8 @@ static bool read_share(struct reader *r, struct scenario_item *item) {
     snprintf(word, sizeof word, "%.*s", (int)length, r->at);
     const char *name = name_migrate_choice(word);
     if (reader_find_word(argument_faults, name, strlen(name)) == 0) {
-        for (uint8_t i = 1; argument_faults[i] != nullptr; i++) reader_suggest(r, argument_faults[i]);
+        for (uint8_t i = 1; argument_faults[i] != nullptr; i++)
+            reader_suggest(r, argument_faults[i]);
         return reader_expect(r, "a fault such as loss, crash or partition");
     }
     item->name = scenario_add_text(r->scenario, name, strlen(name));

@@ -73,7 +73,8 @@ static void reflect(struct observer *self, const struct cluster *c, const struct
         return;
     for (node_id id = 1; id <= cluster_count(c); id++) {
         const char *what = same_state_difference(c, m->simulator.cluster, id);
-        if (what == nullptr || (action->type != ACTION_CORRUPT && is_corrupted_next(c, id))) continue;
+        if (what == nullptr || (action->type != ACTION_CORRUPT && is_corrupted_next(c, id)))
+            continue;
         differ(m, action, id, what);
         return;
     }

@@ -65,8 +65,8 @@ static void walk(const char *head, uint64_t seed, uint32_t length) {
             print(&list, &list.statements[j], line, sizeof line);
             if (list.statements[j].form == FORM_PROPOSE && list.statements[j].value != 0) continue;
             const char *problem = try_line(&s, line, &result);
-            cr_assert(problem == nullptr, "seed %llu, action %u: %s: %s", (unsigned long long)seed, i,
-                      line, problem);
+            cr_assert(problem == nullptr, "seed %llu, action %u: %s: %s", (unsigned long long)seed,
+                      i, line, problem);
         }
         size_t chosen = random_next(&seed) % list.statement_count;
         print(&list, &list.statements[chosen], line, sizeof line);

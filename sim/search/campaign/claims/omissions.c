@@ -102,7 +102,8 @@ struct omissions omissions_of(const struct campaign *c) {
 
 static void prepend(char **text, const char *head, const char *separator) {
     char *rest = *text;
-    if (asprintf(text, "%s%s%s", head, rest != nullptr ? separator : "", rest != nullptr ? rest : "") < 0)
+    if (asprintf(text, "%s%s%s", head, rest != nullptr ? separator : "",
+                 rest != nullptr ? rest : "") < 0)
         exit_if_null(nullptr);
     free(rest);
 }

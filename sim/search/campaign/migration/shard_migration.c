@@ -45,7 +45,8 @@ static void migrate_finding(struct json_object *record) {
     uint64_t seed;
     if (json_member_text(record, "signature") == nullptr && check != nullptr)
         put(record, "signature", json_object_new_string(check));
-    if (json_member(record, "profile") == nullptr && json_number(json_member(record, "seed"), &seed))
+    if (json_member(record, "profile") == nullptr &&
+        json_number(json_member(record, "seed"), &seed))
         put(record, "profile", json_object_new_string(profile_table[former_kind(seed)].name));
 }
 
@@ -142,7 +143,8 @@ static void migrate_comparison(struct json_object *base) {
                                          "searches", "search_hits",    nullptr};
     static const char *const of_defaults[] = {"hidden", "hidden_in_node", nullptr};
     static const char *const figures[] = {"disk_bytes_max", "elections_per_100_runs",
-                                          "unanswered_per_100_runs", "unserved_per_100_runs", nullptr};
+                                          "unanswered_per_100_runs", "unserved_per_100_runs",
+                                          nullptr};
     put_zeros(base, of_base);
     struct json_object *rows = json_member(base, "signatures");
     for (size_t i = 0; i < json_length(rows); i++) {

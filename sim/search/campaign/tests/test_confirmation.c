@@ -11,7 +11,8 @@ Test(confirmation, says_how_the_new_process_differs) {
                                 &(struct scenario){.statements = lines, .statement_count = 2}};
     char text[CONFIRMATION_TEXT_SIZE];
     cr_assert(confirmation_begin(&job, &first, &second));
-    cr_expect(confirmation_has_failed(&job, &second, text) && strstr(text, "but passed") != nullptr);
+    cr_expect(confirmation_has_failed(&job, &second, text) &&
+              strstr(text, "but passed") != nullptr);
     second.has_failed = true;
     cr_expect(!confirmation_has_failed(&job, &second, text));
     second.play.statement = 1;

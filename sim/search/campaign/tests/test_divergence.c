@@ -28,7 +28,8 @@ static struct diagnosis diagnose(bool (*node)(const struct trial_request *)) {
     cr_assert(seed_list_parse("1..100,201..300,401..450", &earlier));
     fails = node;
     trials = 0;
-    divergence_diagnose(&(struct diagnosis_input){&divergence, &earlier, 1e6, run_trial, nullptr}, &d);
+    divergence_diagnose(&(struct diagnosis_input){&divergence, &earlier, 1e6, run_trial, nullptr},
+                        &d);
     cr_expect_leq(trials, 35);
     return d;
 }

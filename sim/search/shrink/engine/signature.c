@@ -26,7 +26,8 @@ struct signature signature_of_death(int signal_number, const struct crash *crash
                                     const struct passed_warning *warning) {
     struct signature f = {.is_found = true, .signal_number = signal_number, .crash = *crash};
     add_warning(&f, warning);
-    if (place != nullptr) f.circumstances = circumstances_of_death(&place->circumstances, place->node);
+    if (place != nullptr)
+        f.circumstances = circumstances_of_death(&place->circumstances, place->node);
     struct text t = text_begin(f.sentence, sizeof f.sentence);
     if (crash->assertion[0] != 0) text_add(&t, "%s", crash->assertion);
     else if (signal_number == SIGVTALRM) text_add(&t, "a node hangs");

@@ -248,7 +248,8 @@ Test(log, a_read_may_be_confirmed_by_the_quorum_with_which_it_began) {
             EVENT(1, NOTHING);
             if (is_answered) deliver(2, 1);
             EVENT(1, SERVE);
-            cr_assert_eq(strstr(outcome(), "read-quorum/") == nullptr, is_answered, "%s", outcome());
+            cr_assert_eq(strstr(outcome(), "read-quorum/") == nullptr, is_answered, "%s",
+                         outcome());
         }
 }
 
