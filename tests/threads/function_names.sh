@@ -81,4 +81,11 @@ END
 rustc --edition 2024 --crate-type staticlib -C symbol-mangling-version=v0 node.rs || exit 1
 exercised node.so "${CC:-cc}" libnode.a -Wl,--gc-sections -Wl,--strip-debug
 is_named node.so node::Log::drop node::Log::core::ops::drop::Drop node::Log
+
+# A signature spells each byte beyond ASCII as a hyphen, and a finding shows the name itself.
+sed -i 's/let _log = Log;/größe();/; $a fn größe() { unsafe { *(8 as *mut u64) = 1 } }' node.rs
+rustc --edition 2024 --crate-type staticlib -A dead_code -C symbol-mangling-version=v0 node.rs || exit 1
+exercised node.so "${CC:-cc}" libnode.a -Wl,--gc-sections -Wl,--strip-debug
+is_named node.so node::gr----e node::gre_6ka8i node::gr
+expect 1 'node::größe' run --node ./node.so --seed 1 --nodes 1 --profile calm --no-shrink
 finish

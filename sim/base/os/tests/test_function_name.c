@@ -51,6 +51,14 @@ static const struct {
     {"_RNvMC4nodeINtB2_4HookDNtB2_4Walkp4ItemjEL_E3run", "node::Hook::run"},
     {"_RNSNvC4node3run6vtable", "node::run"},
     {"_RNvCsfL1_7___rustc17rust_begin_unwind", "__rustc::rust_begin_unwind"},
+    {"_RNvCs6VyFGAUYLYU_4nodeu9gre_6ka8i", "node::größe"},
+    {"_RNvCs6VyFGAUYLYU_4nodeu19log_gre__vya3u7641y", "node::log_größe_𐐨"},
+    {"_RNvNtCs6VyFGAUYLYU_4nodeu8_80alqgoru7yfrx14l", "node::журнал::追加"},
+    /* Invalid Punycode stays: a wrong digit, a cut number, an overflow, and a control character. */
+    {"_RNvC4nodeu6gre_6K", "node::gre_6K"},
+    {"_RNvC4nodeu5gre_6", "node::gre_6"},
+    {"_RNvC4nodeu14a_99999999999a", "node::a_99999999999a"},
+    {"_RNvC4nodeu1a", "node::a"},
 };
 
 Test(function_name, symbols_become_qualified_names) {
