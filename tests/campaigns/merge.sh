@@ -43,7 +43,7 @@ has verdict.xml "--shard 2/3"
 has verdict.xml "--shard 3/3"
 expect_json 3 'records("error")[0].kind == "missing-shard"' merge 1.json
 merge 3 "::error title=missing-shard::shard 3 of 3" 1.json --github
-change 1.json '.shards = 4294967295'
+change 1.json '.shards = 4294967295 | .runs = 1'
 merge 3 "shards 2..4294967295 of 4294967295" other
 merge 0 "twice, in 2.json and 2.json" -v 1.json 2.json 3.json 2.json
 same one out
@@ -95,6 +95,25 @@ for time in '"long"' 1e30; do
     change 2.json ".recovery.worst = $time"
     merge 2 "incompatible version" 1.json other 3.json
 done
+# Shard 2 has 33 seeds. json-c would read the first two numbers as 2^64 - 1, and jq would round all three.
+for name in runs steps; do
+    sed "s/\"$name\":[0-9]*/\"$name\":18446744073709551621/" 2.json >other
+    merge 2 "other: the summary has the number 18446744073709551621, which does not fit in 64 bits" 1.json other 3.json
+done
+sed 's/"steps":[0-9]*/"steps":18446744073709551615/' 2.json >other
+merge 2 "other: the sum of steps over the shards does not fit in 64 bits" 1.json other 3.json
+change 2.json '.notes = ["\"18446744073709551621"]'
+merge 0 "100 passed" 1.json other 3.json
+# impossible FILTER CAUSE - shard 2 is refused after this change.
+impossible() {
+    change 2.json "$1"
+    merge 2 "other: the summary is impossible: $2" 1.json other 3.json
+}
+impossible '.runs = 35' "it counts 35 runs, but its shard has 33 seeds"
+impossible '.runs = 32' "it counts 32 runs, but claims to have run all 33 seeds of its shard"
+impossible '.known = 34' "known is 34, but it counts only 33 runs"
+impossible '.steps = -1' "steps is -1, which is not a count"
+impossible '.seed_last = 105' "its last seed is 105, but the campaign ends at seed 104"
 change 2.json '.shard = 9'
 merge 2 "shard number is out of range" 1.json other
 change 2.json '.build = "0"'

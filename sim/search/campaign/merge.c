@@ -2,6 +2,7 @@
 #include "merge.h"
 
 #include <inttypes.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -509,6 +510,88 @@ static bool begin_campaign(struct merge *m) {
     return is_good || refuse(m, file, other_version);
 }
 
+#define IMPOSSIBLE_SUMMARY "%s: the summary is impossible: "
+
+/* A merged summary that lacks a shard counts the known findings of that shard, but not its runs. */
+[[nodiscard]] static bool has_valid_counts(struct merge *m, const struct merged_shard *s) {
+    static const struct {
+        const char *name;
+        bool counts_runs;
+    } counts[] = {{"failures", true},   {"known", true},       {"undecided", true},
+                  {"continued", false}, {"unfinished", false}, {"killed", false},
+                  {"steps", false},     {"events", false}};
+    const bool is_interrupted = json_is_true(json_member(s->record, "interrupted"));
+    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++) {
+        struct json_object *value = json_member(s->record, counts[i].name);
+        uint64_t count = 0;
+        if (value != nullptr && !json_number(value, &count))
+            verdict_add(&m->verdict, EXIT_USAGE, "input",
+                        IMPOSSIBLE_SUMMARY "%s is %s, which is not a count", s->file,
+                        counts[i].name, as_json(value));
+        else if (counts[i].counts_runs && count > s->runs && !is_interrupted)
+            verdict_add(&m->verdict, EXIT_USAGE, "input",
+                        IMPOSSIBLE_SUMMARY "%s is %" PRIu64 ", but it counts only %" PRIu64 " runs",
+                        s->file, counts[i].name, count, s->runs);
+        else continue;
+        return false;
+    }
+    return true;
+}
+
+/* Each seed has one run. The trial of an executable adds another, and so does a worker that dies after its last seed. A merged
+ * summary has the trials of all its shards. Only one of these runs can pass without a finding. */
+static bool exceeds_seeds(const struct merged_shard *s, uint64_t seeds) {
+    if (s->runs <= seeds) return false;
+    const uint64_t surplus = s->runs - seeds - 1;
+    uint64_t with_findings = s->failures;
+    return surplus > seeds ||
+           (!ckd_add(&with_findings, with_findings, number_member(s->record, "known")) &&
+            !ckd_add(&with_findings, with_findings, number_member(s->record, "continued")) &&
+            surplus > with_findings);
+}
+
+[[nodiscard]] static bool fits_its_seeds(struct merge *m, const struct merged_shard *s) {
+    struct campaign own = m->campaign;
+    own.shard = (uint32_t)s->shard;
+    const uint64_t seeds = campaign_seeds(&own), last = number_member(s->record, "seed_last");
+    const char *ended = json_member_text(s->record, "ended");
+    if (exceeds_seeds(s, seeds))
+        verdict_add(&m->verdict, EXIT_USAGE, "input",
+                    IMPOSSIBLE_SUMMARY "it counts %" PRIu64 " runs, but its shard has %" PRIu64
+                                       " seed%s",
+                    s->file, s->runs, seeds, plural(seeds));
+    else if (s->runs < seeds && ended != nullptr && strcmp(ended, "seeds") == 0)
+        verdict_add(&m->verdict, EXIT_USAGE, "input",
+                    IMPOSSIBLE_SUMMARY "it counts %" PRIu64
+                                       " run%s, but claims to have run all %" PRIu64
+                                       " seeds of its shard",
+                    s->file, s->runs, plural(s->runs), seeds);
+    else if (last > own.last)
+        verdict_add(&m->verdict, EXIT_USAGE, "input",
+                    IMPOSSIBLE_SUMMARY "its last seed is %" PRIu64
+                                       ", but the campaign ends at seed %" PRIu64,
+                    s->file, last, own.last);
+    else return true;
+    return false;
+}
+
+[[nodiscard]] static bool fits_the_totals(struct merge *m, const struct merged_shard *s) {
+    const struct tally *t = &m->result.tally;
+    const struct {
+        const char *name;
+        uint64_t sum;
+    } totals[] = {{"runs", t->runs}, {"steps", t->steps}, {"events", t->events}};
+    for (size_t i = 0; i < sizeof totals / sizeof totals[0]; i++) {
+        uint64_t sum;
+        if (!ckd_add(&sum, totals[i].sum, number_member(s->record, totals[i].name))) continue;
+        verdict_add(&m->verdict, EXIT_USAGE, "input",
+                    "%s: the sum of %s over the shards does not fit in 64 bits", s->file,
+                    totals[i].name);
+        return false;
+    }
+    return true;
+}
+
 static bool add_shards(struct merge *m) {
     uint64_t next = 1;
     qsort(m->shards, m->shard_count, sizeof m->shards[0], compare_shards);
@@ -517,6 +600,7 @@ static bool add_shards(struct merge *m) {
         const struct merged_shard *summary = &m->shards[i];
         if (summary->shard < 1 || summary->shard > m->campaign.shards)
             return refuse(m, summary->file, "the shard number is out of range for this campaign");
+        if (!has_valid_counts(m, summary) || !fits_its_seeds(m, summary)) return false;
         if (!merge_has_base(m)) check_records(m, summary);
         if (summary->shard < next) {
             check_repeat(m, summary - 1, summary);
@@ -524,7 +608,7 @@ static bool add_shards(struct merge *m) {
         }
         report_missing(m, next, summary->shard);
         next = summary->shard + 1;
-        if (!add_summary(m, summary)) return false;
+        if (!fits_the_totals(m, summary) || !add_summary(m, summary)) return false;
     }
     report_missing(m, next, (uint64_t)m->campaign.shards + 1);
     m->campaign.shard = m->campaign.shards = 1;

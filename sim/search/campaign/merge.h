@@ -9,7 +9,8 @@
 #include "merge_read.h"
 
 /* Reads and adds up the files. The verdict lists all that is missing or wrong. Returns false if the
- * files are not from one campaign. If no file has a summary, only the findings are valid. */
+ * files are not from one campaign, or have impossible counts. If no file has a summary, only the
+ * findings are valid. */
 bool merge_read(struct merge *m, const struct merge_input *input);
 void merge_free(struct merge *m);
 

@@ -184,16 +184,28 @@ static void add_notice(struct merge *m, struct json_object *record) {
     if (json_object_array_add(m->notices, json_object_get(record)) != 0) exit_if_null(NULL);
 }
 
+[[nodiscard]] static bool has_exact_numbers(struct merge *m, const char *type, const char *text,
+                                            struct record_place place) {
+    const char *number = json_find_clamped(text, place.size);
+    if (number == nullptr) return true;
+    verdict_add(&m->verdict, EXIT_USAGE, "input",
+                "%s: the %s has the number %.*s, which does not fit in 64 bits", place.file, type,
+                (int)strspn(number, "0123456789"), number);
+    return false;
+}
+
 /* The record was parsed from the text. Objects of other types are ignored. */
 static bool add_record(struct merge *m, struct json_object *record, const char *text,
                        struct record_place place) {
     const char *file = place.file;
     shard_migrate(record);
     const char *type = json_member_text(record, "type");
+    const bool is_finding = type != nullptr && strcmp(type, "finding") == 0,
+               is_summary = type != nullptr && strcmp(type, "summary") == 0;
+    if ((is_finding || is_summary) && !has_exact_numbers(m, type, text, place)) return false;
     bool is_known = true;
-    if (type != NULL && strcmp(type, "finding") == 0)
-        is_known = add_finding(m, record, text, place);
-    if (type != NULL && strcmp(type, "summary") == 0) is_known = add_shard(m, file, record);
+    if (is_finding) is_known = add_finding(m, record, text, place);
+    if (is_summary) is_known = add_shard(m, file, record);
     if (type != NULL && (strcmp(type, "warning") == 0 || strcmp(type, "error") == 0))
         add_notice(m, record);
     if (!is_known)

@@ -88,7 +88,7 @@ struct merge {
 };
 
 /* Appends the records of the file to the findings and shards. Returns false if a record is from an
- * unknown version, which the verdict then reports. */
+ * unknown version or has a number beyond 64 bits, which the verdict then reports. */
 bool merge_read_file(struct merge *m, const char *file);
 
 /* Returns the whole JSON record, which the caller frees. Exits if its file has changed. */

@@ -1,9 +1,11 @@
 /* json_reader.c - tests the type of a value first, because json-c would convert it or abort. */
 #include "json_reader.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <limits.h>
 #include <math.h>
+#include <stdckdint.h>
 #include <string.h>
 
 #include "base/common/shortage.h"
@@ -28,6 +30,26 @@ struct json_object *json_parse(const char *text, size_t size, size_t *end) {
     json_object_put(value);
     *end = 0;
     return NULL;
+}
+
+/* The tree cannot tell a clamped integer from the largest one, which may be the value of an option. */
+const char *json_find_clamped(const char *text, size_t size) {
+    bool is_in_string = false;
+    for (const char *at = text, *const end = text + size; at < end; at++) {
+        if (*at == '"') is_in_string = !is_in_string;
+        if (*at == '\\' && at + 1 < end) at++;
+        if (is_in_string || !isdigit((unsigned char)*at)) continue;
+        const char *const first = at;
+        uint64_t number = 0;
+        bool is_too_large = false;
+        for (; at < end && isdigit((unsigned char)*at); at++)
+            is_too_large |= ckd_mul(&number, number, 10) || ckd_add(&number, number, *at - '0');
+        const bool is_decimal =
+            (first > text && first[-1] == '.') || (at < end && strchr(".eE", *at) != nullptr);
+        if (is_too_large && !is_decimal) return first;
+        at--;
+    }
+    return nullptr;
 }
 
 struct json_object *json_member(struct json_object *object, const char *name) {

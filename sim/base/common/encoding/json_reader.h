@@ -14,6 +14,9 @@
  * there is no whole object. `end` gets the offset after it and its blanks, or that of the mistake. */
 struct json_object *json_parse(const char *text, size_t size, size_t *end);
 
+/* Returns the first integer in a parsed text that json-c has clamped to 64 bits, or nullptr. */
+[[nodiscard]] const char *json_find_clamped(const char *text, size_t size);
+
 struct json_object *json_member(struct json_object *object, const char *name);
 /* Returns the first member of an object, whose `next` is the following one. NULL: there is none. */
 struct lh_entry *json_members(struct json_object *object);
