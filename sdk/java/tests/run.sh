@@ -3,7 +3,7 @@
 # Maven is slow, so it runs only with FULL=1.
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
-require javac java
+require javac java jfr
 javac='javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -cp target/classes -d target/classes'
 node=./node.sh source=src/main/java/sample/Raft.java build="$javac src/main/java/*/*.java" runner='mvn --batch-mode --quiet test'
 
@@ -16,6 +16,19 @@ answers_jstack() {
     kill -TERM "$pid" && wait "$pid"
     grep -q ' 0 failed' background.out || fail "the campaign has failed: $(cat background.out background.err)"
     [ ! -e "/tmp/.java_pid$jvm" ] || fail "the socket of the JVM remains"
+}
+
+# The worker of a campaign is killed, idle or busy, and the process of a replay ends by itself.
+fills_recording() {
+    for command in "run --seed 1 --steps 10" "run --time 3s -j 1" "replay elect.scn"; do
+        is_full || [ "$command" != "run --time 3s -j 1" ] || continue
+        printf '%s\n' 'cluster 1' 'run 1s' >elect.scn
+        rm -f node.jfr
+        # shellcheck disable=SC2086 # The command has several words.
+        command_exits 0 env JDK_JAVA_OPTIONS=-XX:StartFlightRecording=filename=node.jfr "$raftsim" $command --node $node
+        command_exits 0 jfr summary node.jfr
+        matches out '^ *jdk.Shutdown  *1 '
+    done
 }
 
 # find_jvm - sets $jvm to the program of a worker, once that has begun to serve.
@@ -47,6 +60,7 @@ else
     answers_jstack
     checks_reports
 fi
+fills_recording
 
 # shellcheck disable=SC2086 # The command has several words.
 succeeds $javac "$sdk/tests/Calls.java" "$sdk/tests/Storage.java" "$sdk/tests/Encoding.java" "$sdk/tests/Retry.java"

@@ -4,6 +4,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <link.h>
+#include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -103,6 +104,31 @@ static void close_pipes(struct process_group *g) {
     g->is_running = false;
 }
 
+/* Discards what the pipe holds. Once it has no writer left, poll() ignores it. */
+static void discard_group_output(struct pollfd *pipe) {
+    char bytes[4096];
+    if (pipe->revents != 0 && read(pipe->fd, bytes, sizeof bytes) == 0) pipe->fd = -1;
+}
+
+/* The leader may be a script that dies at once, so the group has ended only when nobody holds its pipes. This may run in a
+ * signal handler. */
+static void let_groups_exit(void) {
+    constexpr int pause_ms = 100;
+    const double until = clock_seconds() + SUBPROCESS_LAST_WORK_SECONDS;
+    for (const struct process_group *g = running; g != nullptr; g = g->next) {
+        if (g->exit_requester != getpid()) continue;
+        struct pollfd pipes[] = {{.fd = g->replies, .events = POLLIN},
+                                 {.fd = g->output, .events = POLLIN}};
+        kill(-g->leader.pid, SIGTERM);
+        while ((pipes[0].fd >= 0 || pipes[1].fd >= 0) && clock_seconds() < until) {
+            subprocess_beat();
+            if (poll(pipes, 2, pause_ms) <= 0) continue;
+            discard_group_output(&pipes[0]);
+            discard_group_output(&pipes[1]);
+        }
+    }
+}
+
 bool process_group_start(struct process_group *g, const char *const *arguments,
                          const char *const *defaults, struct confined_program kind) {
     struct setup s = {{-1, -1}, {-1, -1}, {-1, -1}, defaults, kind};
@@ -126,6 +152,10 @@ bool process_group_start(struct process_group *g, const char *const *arguments,
     setpgid(g->leader.pid, g->leader.pid); /* The child does the same, but perhaps later. */
     fcntl(g->requests, F_SETFL, O_NONBLOCK);
     fcntl(g->replies, F_SETFL, O_NONBLOCK);
+    if (kind.writes_at_exit) {
+        g->exit_requester = getpid();
+        subprocess_set_last_work(let_groups_exit);
+    }
     g->next = running;
     running = g;
     return true;

@@ -4,7 +4,9 @@
  * The signal on the parent's death (subprocess.h) reaches only the program itself, and not, for
  * example, a JVM that a script has started. The group therefore also inherits a *lifeline*: the read
  * end of a pipe to which nobody writes. It is set up so that the kernel sends SIGKILL to the whole
- * group when the write end is closed, which happens however this process ends. */
+ * group when the write end is closed, which happens however this process ends.
+ *
+ * A program with `writes_at_exit` gets SIGTERM and some seconds before that, unless this process crashes or stops the group. */
 #ifndef PROCESS_GROUP_H
 #define PROCESS_GROUP_H
 
@@ -20,6 +22,7 @@ struct process_group {
     /* Private. */
     int requests_reader, lifeline;
     struct process_group *next; /* In the list of running groups. */
+    pid_t exit_requester; /* The process that lets the group exit before it ends itself; 0: none. */
     bool is_running;
 };
 

@@ -56,6 +56,30 @@ void subprocess_await_orphans(void) {
         usleep(1000);
 }
 
+/* ---- the last work of a child ---- */
+
+static void (*last_work)(void);
+constexpr int LAST_WORK_SIGNAL = SIGUSR2;
+
+void subprocess_set_last_work(void (*work)(void)) { last_work = work; }
+
+static void end_after_last_work(int signal_number) {
+    (void)signal_number;
+    last_work();
+    _exit(0);
+}
+
+/* The signal simply kills a child that has no handler for it. The child is left for reap(). */
+static void request_last_work(const struct subprocess *p) {
+    if (last_work == nullptr || p->work == nullptr) return;
+    kill(p->pid, LAST_WORK_SIGNAL);
+    const double until = clock_seconds() + SUBPROCESS_LAST_WORK_SECONDS;
+    siginfo_t ended = {};
+    while (waitid(P_PID, (id_t)p->pid, &ended, WEXITED | WNOHANG | WNOWAIT) == 0 &&
+           ended.si_pid == 0 && clock_seconds() < until)
+        usleep(1000);
+}
+
 /* ---- starting ---- */
 
 static void isolate_child(pid_t parent) {
@@ -110,8 +134,10 @@ bool subprocess_start(struct subprocess *p) {
         if (p->prepare != NULL) p->prepare();
         subprocess_set_quiet(p->is_quiet);
         crash_keep(&own_progress->crash);
+        if (last_work != nullptr) signal(LAST_WORK_SIGNAL, end_after_last_work);
         p->work(p->context);
         gcov_flush();
+        if (last_work != nullptr) last_work();
         own_progress->is_done = true;
         _exit(0);
     }
@@ -262,6 +288,7 @@ enum subprocess_state subprocess_wait(struct subprocess *p) {
 
 void subprocess_kill(struct subprocess *p) {
     if (p->state != SUBPROCESS_RUNNING) return;
+    request_last_work(p);
     kill(p->pid, SIGKILL);
     reap(p, 0);
     p->state = SUBPROCESS_KILLED;

@@ -95,6 +95,10 @@ enum subprocess_state subprocess_supervise(struct subprocess *p);
 enum subprocess_state subprocess_wait(struct subprocess *p);
 /* Kills and reaps the child, if it is running. */
 void subprocess_kill(struct subprocess *p);
+/* Each later child of subprocess_start() calls the function when its work is done, or in a signal handler when its parent is
+ * about to kill it. The parent waits at most SUBPROCESS_LAST_WORK_SECONDS for that. */
+void subprocess_set_last_work(void (*work)(void));
+constexpr int SUBPROCESS_LAST_WORK_SECONDS = 10;
 
 /* Returns the CPU time that the child has used so far. */
 double subprocess_cpu_seconds(const struct subprocess *p);

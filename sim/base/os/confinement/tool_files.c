@@ -83,10 +83,17 @@ static void allow_absolute_counters(const char *word) {
     if (word[0] == '/') allow_counters(word);
 }
 
+static bool has_java_file; /* Of the program that is being added. */
+
+static void allow_java_file(const char *path) {
+    has_java_file = true;
+    allow_file(path);
+}
+
 /* These are the recordings of Flight Recorder and the counters of JaCoCo. */
 static void allow_java_files(const char *options, size_t size) {
-    find_words(options, size, ".jfr", "=, \t\n\"'", allow_file);
-    find_words(options, size, ".exec", "=, \t\n\"'", allow_file);
+    find_words(options, size, ".jfr", "=, \t\n\"'", allow_java_file);
+    find_words(options, size, ".exec", "=, \t\n\"'", allow_java_file);
 }
 
 static void allow_named_files(const char *path) {
@@ -178,14 +185,16 @@ static const char *allow_cache(const char *parent, const char *name) {
 
 static char bytecode[PATH_MAX];
 
-void tool_files_add_program(const char *path, bool is_jvm) {
+void tool_files_add_program(const char *path, struct confined_program *program) {
     static const char *const java_variables[] = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS",
                                                  "_JAVA_OPTIONS"};
     const char *caches = variable("XDG_CACHE_HOME", NULL);
+    has_java_file = false;
     allow_named_files(path);
     for (size_t i = 0; i < sizeof java_variables / sizeof java_variables[0]; i++)
         allow_java_files(variable(java_variables[i], ""), strlen(variable(java_variables[i], "")));
-    const struct passwd *user = is_jvm ? getpwuid(geteuid()) : NULL;
+    program->writes_at_exit = program->is_jvm && has_java_file;
+    const struct passwd *user = program->is_jvm ? getpwuid(geteuid()) : NULL;
     if (user != NULL)
         restriction_allow(format("/tmp/hsperfdata_%s", user->pw_name)); /* The counters for jps. */
     allow_cache(caches, "java-threads"); /* sdk/java/threads/java.sh builds its runtime there. */

@@ -10,6 +10,7 @@
 
 struct confined_program {
     bool is_jvm;
+    bool writes_at_exit;     /* A tool fills a file only if the program ends in an orderly way. */
     bool has_simulated_disk; /* Its library's file calls reach that disk, and not the real one. */
 };
 
@@ -17,8 +18,8 @@ struct confined_program {
 void tool_files_begin(void);
 /* Allows the files of gcov that the loaded libraries name. */
 void tool_files_add_libraries(void);
-/* Allows the files that a program names, and the caches of its runtime. */
-void tool_files_add_program(const char *path, bool is_jvm);
+/* Allows the files that a program names, and the caches of its runtime. It sets `writes_at_exit`. */
+void tool_files_add_program(const char *path, struct confined_program *program);
 /* In the child that is about to execute a program: prepares its environment, and the files that have its id in their name. */
 void tool_files_enter_program(struct confined_program);
 
