@@ -3,9 +3,9 @@
 
 #include <assert.h>
 
-#include "draw.h"
 #include "fit.h"
 
+constexpr int MILLISECOND = 1000;
 constexpr int KNOB_MAX = 255;
 
 /* The later bytes of a plan belong to the node's options, so the later settings can have no knob. */
@@ -111,30 +111,31 @@ static const struct knob setting_knobs[SETTING_KNOBS] = {
     [INDEX(nodes)] = {0, 0, PLAN_FRACTION_MAX, true}, /* A fraction of the requested range. */
     [INDEX(batch_max)] = {0, 0, 3, true},             /* The exponent. */
     [INDEX(compact_after)] = {0, 1, 8, false},        /* The highest bytes: up to half the log. */
-    [INDEX(slack_us)] = {58, 100, 400 * MS, false},   /* The last doubling: no limit. */
-    [INDEX(latency_us_min)] = {0, 10, 1 * MS, false},
-    [INDEX(latency_us_max)] = {0, 1 * MS, 32 * MS, false},
-    [INDEX(delay_us_max)] = {0, 40 * MS, 20000 * MS, false},
-    [INDEX(sync_us_max)] = {0, 200, 40 * MS, false},
-    [INDEX(election_us_min)] = {0, 100 * MS, 300 * MS, true},
-    [INDEX(election_us_max)] = {0, 50, 100, true},     /* The spread, in percent of the minimum. */
-    [INDEX(heartbeat_us)] = {0, 15, 50, true},         /* Percent of the shortest timeout. */
-    [INDEX(client_us)] = {0, 3 * MS, 192 * MS, false}, /* The lowest bytes: enough to fill a log. */
-    [INDEX(fault_us)] = {0, 20 * MS, 320 * MS, false},
-    [INDEX(down_us_max)] = {0, 4 * MS, 1000 * MS, false},
-    [INDEX(pause_us_max)] = {0, 10 * MS, 1000 * MS, false},
+    [INDEX(slack_us)] = {58, 100, 400 * MILLISECOND, false}, /* The last doubling: no limit. */
+    [INDEX(latency_us_min)] = {0, 10, 1 * MILLISECOND, false},
+    [INDEX(latency_us_max)] = {0, 1 * MILLISECOND, 32 * MILLISECOND, false},
+    [INDEX(delay_us_max)] = {0, 40 * MILLISECOND, 20000 * MILLISECOND, false},
+    [INDEX(sync_us_max)] = {0, 200, 40 * MILLISECOND, false},
+    [INDEX(election_us_min)] = {0, 100 * MILLISECOND, 300 * MILLISECOND, true},
+    [INDEX(election_us_max)] = {0, 50, 100, true}, /* The spread, in percent of the minimum. */
+    [INDEX(heartbeat_us)] = {0, 15, 50, true},     /* Percent of the shortest timeout. */
+    [INDEX(client_us)] = {0, 3 * MILLISECOND, 192 * MILLISECOND,
+                          false}, /* The lowest bytes: enough to fill a log. */
+    [INDEX(fault_us)] = {0, 20 * MILLISECOND, 320 * MILLISECOND, false},
+    [INDEX(down_us_max)] = {0, 4 * MILLISECOND, 1000 * MILLISECOND, false},
+    [INDEX(pause_us_max)] = {0, 10 * MILLISECOND, 1000 * MILLISECOND, false},
     [INDEX(spares)] = {0, 0, 3, true}, /* The highest bytes: all ids. */
     [INDEX(window)] = {0, 1, 64, false},
     [INDEX(chunk)] = {0, 1, 1000, true},
     [INDEX(snapshot)] = {66, 1, 7, false}, /* The chunks after the first. */
     [INDEX(clients)] = {0, 1, 4, true},
-    [INDEX(retry_us)] = {0, 10 * MS, 320 * MS, false},
-    [INDEX(operator_us)] = {0, 5 * MS, 320 * MS, false},
+    [INDEX(retry_us)] = {0, 10 * MILLISECOND, 320 * MILLISECOND, false},
+    [INDEX(operator_us)] = {0, 5 * MILLISECOND, 320 * MILLISECOND, false},
     [INDEX(pre_vote)] = {50, 1, 2 * CONFIG_OPTION_ALL, true}, /* Half of the masks: all nodes. */
     [INDEX(check_quorum)] = {50, 1, 2 * CONFIG_OPTION_ALL, true}, /* Likewise. */
     [INDEX(drift)] = {50, 1, 100, false},
     [INDEX(lease_us)] = {70, 30, 90, true}, /* Percent of the shortest timeout. */
-    [INDEX(hang_us_max)] = {0, 10 * MS, 4000 * MS, false},
+    [INDEX(hang_us_max)] = {0, 10 * MILLISECOND, 4000 * MILLISECOND, false},
     [INDEX(reserve)] = {0, 0, 3, true},
     [INDEX(links)] = {94, LINKS_TCP, LINKS_TCP, true},
     [INDEX(disk)] = {88, DISK_FILES, DISK_FILES, true},
@@ -162,9 +163,9 @@ static uint32_t setting_value(uint32_t index, uint8_t byte, const struct plan_li
         if (byte < LATE_COMPACTION_FROM) return at_most(value, limits->log_max / 8);
         return 1 + (at_most(limits->log_max / 2, config_fields[index].max) - 1) *
                        (uint32_t)(byte - LATE_COMPACTION_FROM) / (KNOB_MAX - LATE_COMPACTION_FROM);
-    case INDEX(slack_us): return value > 200 * MS ? UINT32_MAX : value;
+    case INDEX(slack_us): return value > 200 * MILLISECOND ? UINT32_MAX : value;
     case INDEX(election_us_max): /* With many nodes, timeouts must spread further. */
-        return c->election_us_min + c->election_us_min / 100 * value + c->nodes * 5 * MS;
+        return c->election_us_min + c->election_us_min / 100 * value + c->nodes * 5 * MILLISECOND;
     case INDEX(heartbeat_us):
     case INDEX(lease_us): return c->election_us_min / 100 * value;
     case INDEX(client_us): return byte < FAST_CLIENTS_BELOW ? 200u * byte : value;

@@ -73,7 +73,7 @@ Test(subprocess, a_crash_has_a_site) {
     start(&p, fail_assertion, nullptr, 0);
     cr_expect_eq(subprocess_supervise(&p), SUBPROCESS_DIED);
     cr_expect_eq(p.signal, SIGABRT);
-    cr_expect_str_eq(p.progress->crash.site, "fail_assertion: context != NULL");
+    cr_expect_str_eq(p.progress->crash.site, "fail_assertion: context != nullptr");
 }
 
 static void beat_forever(void *context) {
