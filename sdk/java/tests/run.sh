@@ -20,14 +20,14 @@ answers_jstack() {
 
 # The worker of a campaign is killed, idle or busy, and the process of a replay ends by itself.
 fills_recording() {
-    for command in "run --seed 1 --steps 10" "run --time 3s -j 1" "replay elect.scn"; do
-        is_full || [ "$command" != "run --time 3s -j 1" ] || continue
+    for command in "run --seed 1 --steps 10" "run --time 10s -j 1" "replay elect.scn"; do
         printf '%s\n' 'cluster 1' 'run 1s' >elect.scn
         rm -f node.jfr
         # shellcheck disable=SC2086 # The command has several words.
         command_exits 0 env JDK_JAVA_OPTIONS=-XX:StartFlightRecording=filename=node.jfr "$raftsim" $command --node $node
         command_exits 0 jfr summary node.jfr
         matches out '^ *jdk.Shutdown  *1 '
+        is_full || break
     done
 }
 
@@ -60,6 +60,7 @@ else
     answers_jstack
     checks_reports
 fi
+builds # The earlier tests leave the classes of a changed node.
 fills_recording
 
 # shellcheck disable=SC2086 # The command has several words.
