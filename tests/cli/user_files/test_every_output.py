@@ -78,7 +78,7 @@ OUTPUTS = [
 
     # ---- reports ----
     report("html", "report, report --output, STORE_REPORT, report_html.c:save_page"),
-    report("play", "STORE_PLAY, report_play.c:save_page"),
+    report("play", "STORE_PLAY, report_play.c:save_play_page"),
     report("mermaid", f"STORE_MERMAID, {EVENTS}"),
     report("perfetto", f"STORE_PERFETTO, {EVENTS}"),
     report("raft-trace", f"STORE_RAFT_TRACE, {EVENTS}"),
@@ -100,7 +100,7 @@ OUTPUTS = [
              status=0, takes="", setup="mkdir raftsim-out"),
     repeated("run --recheck, lab --recheck, line-coverage --recheck, recheck.c:recheck_end", f"{FINDS} --no-shrink --recheck",
              "raftsim-out/*.failures", takes=""),
-    repeated("benchmark_file.c:save_run", SLOWER, "raftsim-out/*-slow-recovery.scn", 0),
+    repeated("benchmark_file.c:save_benchmark_run", SLOWER, "raftsim-out/*-slow-recovery.scn", 0),
     repeated("check-node, check-node --out, node_suite.c:node_test_save", "check-node hosted:E03 -j 1", "raftsim-out/*.scn", 3),
     repeated("idle_test.c:add_replay", "check-node ./grows.so -j 1", "raftsim-out/idle-cluster.scn", 0),
     repeated("stored_finding.c:stored_finding_report", "check-node ./dies_of_streak.so -j 1", "raftsim-out/check-*.scn"),
@@ -123,7 +123,9 @@ OUTPUTS = [
 HARMLESS = {
     "check-machine", "explain", "list", "completions", "bench",
     "detect", "fuzz_trial.c",  # The corpus is in a directory from mkdtemp().
-    "writable.c:remove_entry",  # It removes the private directory of the nodes, which is also from mkdtemp().
+    # tests/nodes/confinement shows that these change only their own directory and the files of tools.
+    "temporary.c", "tool_files.c", "preload.c",
+    "temporary_state.c:forget_file",  # It removes a file from that directory.
     "github.c:open_summary",  # It appends.
     "subprocess.c", "backtrace_places.c",  # They open /dev/null.
     "target.c:save_and_continue", "near_corpus.c:near_corpus_add",  # They create a file only if its name is unused.
@@ -184,7 +186,7 @@ def outputs_of_the_source():
             continue
         function = ""
         for line in re.sub(r"(?s)/\*.*?\*/", "", path.read_text()).splitlines():
-            if definition := re.match(r"\w.*?(\w+)\((?!\()", re.sub(r"^__attribute__\S* \d, \d\)+ ", "", line)):
+            if definition := re.match(r"\w.*?(\w+)\((?!\()", re.sub(r"^(\[\[\w+]] |__attribute__\S* \d, \d\)+ )+", "", line)):
                 function, line = definition[1], line[definition.end():]
             if call.search(line):
                 yield f"{path.name}:{function}"

@@ -1,5 +1,6 @@
 """raftsim starts slow programs seldom, and their CPU time counts as its own."""
 
+import os
 import subprocess
 import sys
 
@@ -27,9 +28,13 @@ def test_a_campaign_leaves_no_orphan(sim: Simulator) -> None:
 
 
 def test_the_trials_of_keep_share_one_decoder(sim: Simulator, template) -> None:
-    template("decoder.py", "\n\nasync def", f"\nopen('{sim.work}/starts', 'a').write('x')\n\n\nasync def")
+    # A decoder can write no file, so each start takes a byte from a pipe.
+    os.mkfifo("starts")
+    pipe = os.open("starts", os.O_RDWR)
+    os.write(pipe, bytes(10))
+    template("decoder.py", "\n\nasync def", f"\nopen('{sim.work}/starts', 'rb', buffering=0).read(1)\n\n\nasync def")
     template("server.py", "os.fsync(file)", "pass")
     template("server.py", "os.fsync(directory)", "pass")
     (sim.work / "vote.scn").write_text("cluster 2\nrun 2s\nexpect violation promise-durable\n")
     assert "it fails until the bug is fixed" in sim.run(f"keep vote.scn {NODE}").out
-    assert (sim.work / "starts").read_text() == "xx"  # The test's own seed has the other one.
+    assert len(os.read(pipe, 10)) == 10 - 2  # The test's own seed has the other one.

@@ -42,6 +42,7 @@ EXAMPLES = {
 }
 # Only decoded messages show these causes. The wrong servers of tests/executables/messages name them.
 OF_MESSAGES = {"lost-vote", "reply-before-sync", "unchecked-term", "unsynced-recovery"}
+OF_REAL_FILES = {"temporary-data-directory"}  # A node of tests/nodes/confinement names it.
 
 
 def causes_in(output: str) -> set[str]:
@@ -66,7 +67,7 @@ def test_the_scenarios_of_the_mutants_name_all_other_causes_and_no_wrong_one(sim
     for head in HEADS:
         assert causes_in(findings[head["id"]]) <= set(head["cause"].split()), head["id"]
     assert len(TEXTS) == TABLE.count("NAMED_CAUSE("), "a row of the table was not read"
-    assert causes_in(output) | set(EXAMPLES) | OF_MESSAGES == set(TEXTS)
+    assert causes_in(output) | set(EXAMPLES) | OF_MESSAGES | OF_REAL_FILES == set(TEXTS)
 
 
 def mutants():

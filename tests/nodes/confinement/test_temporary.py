@@ -30,6 +30,13 @@ def test_state_is_a_finding(attempt, monkeypatch, at_start, at_election):
     assert record["signature"] == STATE and "file vote;" in record["text"]
 
 
+def test_the_finding_names_its_cause(attempt, monkeypatch):
+    Path("restarts.scn").write_text(RESTARTS)
+    monkeypatch.setenv("AT_START", "cd $TMPDIR && { cat vote || : >vote; }")
+    output = attempt("shell", "echo 1 >>$TMPDIR/vote", "replay restarts.scn --node ./attempts.so --level 0", 1).out
+    assert "gives its library a temporary directory" in " ".join(output.split())
+
+
 @pytest.mark.parametrize("options", ["--level 2", "--level 0 --no-fork"])
 def test_a_probe_and_a_run_without_a_worker_find_it_too(attempt, monkeypatch, options):
     assert replay(attempt, monkeypatch, "grep -q 1 vote || true", "echo 1 >>vote", 1, options).records("scenario")[0]["signature"] == STATE
