@@ -8,7 +8,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 chmod 755 "$work"
 
-packages=$(awk '$2 == "build" { print $6 }' tools/setup/dependencies.txt)
+packages=$(awk '$2 ~ /^build(,|$)/ { print $6 }' tools/setup/dependencies.txt)
 # shellcheck disable=SC2086 # The packages are words. Copies, unlike links into the cache, can change their owner.
 micromamba create --quiet --yes --always-copy --prefix "$work/env" --override-channels --channel conda-forge $packages
 mkdir "$work/checkout"

@@ -41,6 +41,13 @@ inside() {
 # install_packages SYSTEM PACKAGES
 install_packages() { inside "$1" "apt-get update -qq && apt-get install -y -qq --no-install-recommends $2 >/dev/null"; }
 
+# install_python SYSTEM - makes Python 3.15 with pytest the default, because the Python SDK does not run on Debian's.
+install_python() {
+    [ -d "$work/python" ] || { tools/setup/toolchain.sh python 3.15.1 "$work/python" && "$work/python/bin/python3" -m pip install --quiet pytest; }
+    cp -a "$work/python" "$work/$1/opt/python"
+    ln -s /opt/python/bin/python3 "$work/$1/usr/local/bin/"
+}
+
 # as_user SYSTEM - runs the script on standard input as an unprivileged user, in that user's home directory.
 as_user() {
     cat >"$work/$1/opt/script.sh"

@@ -29,8 +29,9 @@ SCRIPT
 # the example of a store need their libraries.
 cp -r tests/docs "$work/user/opt/"
 # shellcheck disable=SC2016
-inside user 'apt-get satisfy -y -qq --no-install-recommends "$(dpkg-query -W -f "\${Recommends}" raftsim)" clang-22 python3 \
+inside user 'apt-get satisfy -y -qq --no-install-recommends "$(dpkg-query -W -f "\${Recommends}" raftsim)" clang-22 \
         $(cut -d = -f 2 /usr/share/raftsim/adapters/etcd-raft/needs) golang-etcd-server-dev libleveldb-dev >/dev/null'
+install_python user
 as_user user <<'SCRIPT'
 manual=/usr/share/doc/raftsim/manual
 find $manual/ -name '*.md' -exec python3 -B /opt/docs/links.py {} +

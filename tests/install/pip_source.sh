@@ -6,7 +6,8 @@ set -eu
 . "$(dirname "$0")/debian_root.sh"
 
 fresh source 13
-install_packages source 'git python3-venv'
+install_packages source 'ca-certificates git'
+install_python source
 clone_into "$work/source/opt/raftsim"
 as_user source <<'SCRIPT'
 git config --global safe.directory '*'

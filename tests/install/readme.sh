@@ -1,11 +1,11 @@
 #!/bin/sh
-# readme.sh [DIR] - an ordinary user types every command of the README, on a minimal Debian 12 and testing that has only sudo in addition.
+# readme.sh [DIR] - an ordinary user types every command of the README, on a minimal Debian 12 and 13 that has only sudo in addition.
 # The path of the clone has a space and a digit. The variable RELEASES selects other systems.
 set -eu
 # shellcheck source=tests/install/debian_root.sh
 . "$(dirname "$0")/debian_root.sh"
 
-for release in ${RELEASES:-12 testing}; do
+for release in ${RELEASES:-12 13}; do
     system=reader-$release
     fresh "$system" "$release"
     install_packages "$system" sudo

@@ -29,7 +29,7 @@ works() {
     raftsim report --play raftsim-out/P03-fuzz-promise-durable.scn >/dev/null
     raftsim new-node python mine >/dev/null
     [ -z "$(find mine -name '*.pyc')" ]
-    (cd mine && pytest -q)
+    (cd mine && python3 -m pytest -q)
     raftsim new-node server sample >/dev/null
     [ "$(uname -m)" != x86_64 ] || raftsim run --node sample/sample.server --nodes 3 --seed 1 --steps 300 --quiet
     cd
@@ -39,7 +39,8 @@ SCRIPT
 
 for release in 12 13; do
     fresh user $release
-    install_packages user 'pipx python3-pytest'
+    install_packages user pipx
+    install_python user
     cp -R build-release/dist "$work/user/opt/"
     cp -R tests "$work/user/opt/"
 
@@ -73,7 +74,7 @@ works
 readme='my raftsim/share/raftsim/sdk/python/README.md'
 raftsim replay --quiet "$(raftsim list paths | sed -n 's/^scenarios *//p')"
 . 'my venv/bin/activate'
-eval "$(grep '^pip install' "$readme") --quiet --ignore-requires-python" # Debian's Python is older.
+eval "$(grep '^pip install' "$readme") --quiet"
 python3 -c 'import raftsim.testing'
 SCRIPT
 done

@@ -19,7 +19,7 @@ rows=$(awk -F'`' '/^\| .*\.c`/ {
 # Prints each hop whose function its file does not define.
 stale() {
     while read -r file function; do
-        grep -qs "^[a-z].*[ *]$function(" "$root/$file" || echo "$file $function"
+        grep -qs "^[[a-z].*[ *]$function(" "$root/$file" || echo "$file $function"
     done
 }
 

@@ -54,7 +54,7 @@ judge() {
             for (rest = $0; match(rest, /[a-z_0-9]+\(/); rest = substr(rest, RSTART + RLENGTH))
                 called[noun, substr(rest, RSTART, RLENGTH - 1)] = 1
         }
-        { sub(/^__attribute__\(\([a-z]+\)\) /, "") }
+        { sub(/^\[\[[a-z]+\]\] /, ""); sub(/^__attribute__\(\([a-z]+\)\) /, "") }
         # A line that begins a function: a type, the name, a parenthesis.
         /^[a-z][a-z_0-9 *]*[ *][a-z_][a-z_0-9]*\(/ && !/^static/ {
             name = $0
@@ -91,7 +91,7 @@ side=$(grep -v : "$folder/layers" | grep -v '\*' | grep ' ' | tail -1)
 left=$(echo "$side" | cut -d' ' -f1) right=$(echo "$side" | cut -d' ' -f2)
 breaks "$bottom.h" "#include \"$top.h\"" "$bottom.h: includes $top.h"
 breaks "$left.c" "#include \"$right.h\"" "$left.c: includes $right.h"
-breaks "$left.h" 'void nowhere(void);' "$left.h: declares nowhere"
+breaks "$left.h" '[[nodiscard]] bool nowhere(void);' "$left.h: declares nowhere"
 breaks "$left.c" 'extern void elsewhere(void);' "$left.c: declares a function"
 caller=$(sed -n 's/^[a-z_]*: \([a-z_]*\) .*/\1/p' "$folder/layers") callee=$(sed -n 's/^[a-z_]*: .* //p' "$folder/layers")
 if [ -n "$caller" ]; then

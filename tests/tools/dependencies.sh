@@ -8,18 +8,20 @@
 mkdir bin checkout
 (cd "$root" && cp --parents dev tools/setup/dependencies.* tools/setup/toolchain.sh adapters/*/needs adapters/*/go.mod adapters/*/Cargo.toml \
     debian/control "$work/checkout")
-for tool in awk cat chmod cut dirname env find grep head mkdir mktemp mv rm sed sort tail tr; do ln -s "$(command -v $tool)" bin/; done
+for tool in awk cat chmod cut dirname env find grep gzip head ln mkdir mktemp mv rm sed sha256sum sort tail tar tr uname; do
+    ln -s "$(command -v $tool)" bin/
+done
 
 mock() { printf '#!/bin/sh\n%s\n' "$2" >"bin/$1" && chmod +x "bin/$1"; }
-dev() { command_exits "$1" env -u CC PATH="$work/bin" checkout/dev "$2"; }
+dev() { command_exits "$1" env -u CC PATH="$work/bin" XDG_CACHE_HOME="$work/cache" checkout/dev "$2"; }
 
 mock id 'echo 1000'
-mock meson 'echo 1.10.0'
+mock meson 'echo 1.13.0'
 mock ninja 'echo 1.11.1.git.kitware'
 mock patch :
 mock pkg-config 'echo 1.3'
-mock cc :
-mock c++ :
+mock cc 'echo cc 16.1.0'
+mock c++ 'echo c++ 16.1.0'
 dev 0 build
 lacks err dependencies
 
@@ -27,14 +29,14 @@ lacks err dependencies
 mock meson 'echo 0.61.2'
 mock pkg-config '[ "$2" = libxxhash ] && echo 0.7'
 dev 2 build
-prints "meson: version 0.61.2 found, but 1.0.1 or later is required" "xxHash: version 0.7 found" "zlib: not found"
-matches err '^  Debian: +apt-get install libjson-c-dev libxxhash-dev meson zlib1g-dev$'
+prints "meson: version 0.61.2 found, but 1.13 or later is required" "xxHash: version 0.7 found" "zlib: not found"
+matches err '^  Debian: +apt-get install libjson-c-dev libxxhash-dev python3-pip zlib1g-dev$'
 matches err '^  conda-forge: conda install -c conda-forge json-c meson xxhash zlib$'
 dev 2 test
 matches err 'conda-forge: .*# no known package for: Criterion$'
 
 # Without root and sudo, apt is not called.
-mock meson 'echo 1.0.1'
+mock meson 'echo 1.13.1'
 mock pkg-config '[ "$2" = libxxhash ] && echo 0.8.1'
 mock apt-get "echo \"\$*\" >>'$work/apt.log'; [ \$1 = update ] || echo 'echo 1.3' >'$work/bin/pkg-config'"
 dev 2 build
@@ -76,15 +78,24 @@ after() {
     command_exits "$code" env -C checkout -u CC PATH="$work/bin" XDG_CACHE_HOME="$work/cache" GOROOT=/old /bin/sh -euc \
         '. tools/setup/dependencies.sh; "$@"; command -v go; command -v cargo; echo "GOROOT=${GOROOT:-}"' sh "$@"
 }
-# toolchains GO RUST - the system has these versions. Its Go downloads a module, and its Python installs Rust, unless `offline` exists.
+# toolchains GO RUST - the system has these versions. Its Go downloads a module, and curl gets Rust's installer, unless `offline` exists.
 toolchains() {
     mock go "case \$1 in version) echo go version go$1 linux/amd64; exit ;; env) echo amd64; exit ;; esac
         mkdir -p \$GOMODCACHE/\$4 && cd \$GOMODCACHE/\$4 && mkdir -p bin src pkg/tool/linux && [ ! -e '$work/offline' ] || exit
         : >src/_go.mod; : >pkg/tool/linux/compile; printf '#!/bin/sh\\necho %s\\n' \${4##*-go} >bin/go"
     mock cargo "echo cargo $2"
-    mock python3 'mkdir -p toolchain/bin; printf "#!/bin/sh\necho cargo $2\n" >toolchain/bin/cargo; chmod +x toolchain/bin/cargo'
+    mock curl "[ ! -e '$work/offline' ] && exec $(command -v curl) \"\$@\""
     mock pip3 "[ ! -e '$work/offline' ]"
 }
+export RUSTUP_DIST_SERVER="file://$work"
+rust=rust-$(sed -n 's/.*pinned rust \([0-9.]*\) .*/\1/p' checkout/tools/setup/dependencies.sh)-$(uname -m)-unknown-linux-gnu
+mkdir -p "dist/$rust"
+cat >"dist/$rust/install.sh" <<'END'
+#!/bin/sh
+mkdir -p "${1#*=}/bin" && printf '#!/bin/sh\necho cargo 1.100.1\n' >"${1#*=}/bin/cargo" && chmod +x "${1#*=}/bin/cargo"
+END
+chmod +x "dist/$rust/install.sh"
+tar -czf "dist/$rust.tar.gz" -C dist "$rust"
 
 # A toolchain that is new enough for the adapter is left alone.
 toolchains 1.27.0 1.100.0
@@ -108,8 +119,14 @@ after 2 require adapter-openraft
 prints "the installation failed" "cargo: version 1.87.0 found, but 1.100 or later is required"
 equal "$(ls cache/raftsim/toolchains)" "" "the installed toolchains"
 
-# One that is too old is replaced, without apt. The download happens once.
+# So does a damaged one.
 rm offline
+echo "$(echo other | sha256sum | cut -c 1-64)  $rust.tar.gz" >"dist/$rust.tar.gz.sha256"
+after 2 require adapter-openraft
+equal "$(ls cache/raftsim/toolchains)" "" "the installed toolchains"
+(cd dist && sha256sum "$rust.tar.gz" >"$rust.tar.gz.sha256")
+
+# One that is too old is replaced, without apt. The download happens once.
 after 0 require adapter-etcd-raft
 prints "dev: installing go 1." "$work/cache/raftsim/toolchains/go-1." "$work/bin/cargo"
 lacks err apt-get
@@ -128,11 +145,15 @@ prints "$work/cache/raftsim/toolchains/go-1." "$work/cache/raftsim/toolchains/ru
 rm offline
 mkdir -p checkout/sdk/java/threads
 printf '#!/bin/sh\n[ -d "$RAFTSIM_JDK" ]\n' >checkout/sdk/java/threads/java.sh && chmod +x checkout/sdk/java/threads/java.sh
-mock python3 'mkdir -p toolchain/lib/jvm/bin; printf "#!/bin/sh\necho javac $2\n" >toolchain/lib/jvm/bin/javac; chmod +x toolchain/lib/jvm/bin/javac'
+mock python3 '[ "$1" != --version ] || exec /bin/echo Python 3.15.0
+    mkdir -p toolchain/lib/jvm/bin; printf "#!/bin/sh\necho javac $2\n" >toolchain/lib/jvm/bin/javac; chmod +x toolchain/lib/jvm/bin/javac'
 mock javac 'echo javac 26.0.1'
 mock mvn 'echo Apache Maven 3.10.0'
 mock cmake 'echo cmake version 4.4.0'
 mock node 'echo v26.0.0'
+mock pytest 'echo pytest 9.2.0'
+mock ruff 'echo ruff 0.17.0'
+mock mypy 'echo mypy 2.5.0'
 command_exits 0 env -C checkout -u RAFTSIM_JDK PATH="$work/bin" XDG_CACHE_HOME="$work/cache" /bin/sh -euc \
     '. tools/setup/dependencies.sh; require toolchains; echo "RAFTSIM_JDK=$RAFTSIM_JDK"; case $PATH in *jdk-25*) exit 1 ;; esac'
 prints "dev: installing jdk 25." "RAFTSIM_JDK=$work/cache/raftsim/toolchains/jdk-25."
@@ -142,6 +163,14 @@ mock javac 'echo javac 17.0.1'
 command_exits 0 env -C checkout PATH="$work/bin" XDG_CACHE_HOME="$work/cache" /bin/sh -euc \
     '. tools/setup/dependencies.sh; require toolchains; javac --version; echo "JAVA_HOME=$JAVA_HOME"'
 prints "javac 25." "JAVA_HOME=$work/cache/raftsim/toolchains/jdk-25."
+
+# Debian's GCC is replaced by one that uses the system's C library.
+mock cc 'echo cc 14.2.0'
+mock python3 'mkdir -p toolchain/bin; compiler=toolchain/bin/$(uname -m)-conda-linux-gnu-cc
+    printf "#!/bin/sh\necho cc $2 \$1\n" >$compiler; chmod +x $compiler; ln $compiler ${compiler%cc}c++'
+command_exits 0 env -C checkout -u CC PATH="$work/bin" XDG_CACHE_HOME="$work/cache" /bin/sh -euc \
+    '. tools/setup/dependencies.sh; require build; cc'
+prints "dev: installing gcc 16." "cc 16.2.0 --sysroot=/"
 
 # After an upgrade, the system's own is used again.
 toolchains 1.27.1 1.101.0

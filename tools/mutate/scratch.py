@@ -20,7 +20,7 @@ from conditions import find_conditions
 
 CHECKS = ["sim/check/rules", "sim/check/properties", "sim/check/clients", "sim/key_value/checker", "sim/key_value/rules"]
 NO_CHECKS = re.compile(r"/tests/|/evidence/|_(report|variant)\.[ch]$")  # Evidence, reports and variants only describe a violation.
-GENERATED = {".git", "node_modules", "target", "raftsim-out", "__pycache__", ".mypy_cache", ".pytest_cache"}
+GENERATED = {".git", "node_modules", "target", "raftsim-out", "__pycache__", ".mypy_cache", ".ruff_cache", ".pytest_cache"}
 COPY, OUTCOMES = Path("build-mutate"), Path("outcomes.json")
 TABLE = """
 #define MESSAGE(check, id, name, class, ...) @message class MESSAGE_##id
