@@ -1,4 +1,4 @@
-# raftsim with Go, a C and C++ compiler, and pytest (docs/guide/1-install.md). tests/install/docker.sh runs these steps in chroots.
+# raftsim with Go, GCC, Python and pytest (docs/guide/1-install.md). tests/install/docker.sh runs these steps in chroots.
 FROM debian:12 AS build
 COPY . /source
 RUN /source/dev release "$(uname -m)" && \

@@ -32,7 +32,6 @@ expect 1 'lost write' replay short.scn --node torn.server --expect pass
 exits 0 replay short.scn --node correct.server --expect pass
 
 # has_shrunk - lets the shrinker work for a moment, and leaves it stopped, so that it cannot finish unseen.
-# shellcheck disable=SC2317 # wait_for calls it.
 has_shrunk() {
     child=$(children "$(cat shrinker)") || return 1
     kill -CONT "$child" && sleep 0.05 && kill -STOP "$child" && sleep 0.2
@@ -44,7 +43,7 @@ scenario "$(restarts 3)liveness" >stuck.scn
 export raftsim
 start script -qec "echo \$\$ >shrinker; exec \"\$raftsim\" shrink stuck.scn --node stuck.server -j 1 -o draft.scn" /dev/null
 wait_for test -s shrinker
-wait_for has_shrunk
+until has_shrunk; do kill -0 "$pid" || break; done # On a busy machine, this takes longer than wait_for allows.
 kill -TERM "$(cat shrinker)"
 ends_with 130
 prints 'shrinking was cut short; continue with:'

@@ -14,7 +14,7 @@ if ! "$build/fuzz/fuzz_cluster" -help=1 2>/dev/null; then
     for target in fuzz_cluster fuzz_actions; do
         find "$build/fuzz/$target.p" -name '*.o' ! -name 'run_files*' -exec cp -t "$(mktemp -d "$target.XXX")" {} +
         "$clang" -fsanitize=fuzzer -no-pie -o "tree/bin/fuzz/$target" "$target".*/*.o -Wl,--start-group "$build"/sim/*.a "$build"/sim/*/*/*.a \
-            "$build/libmutant_table.a" -Wl,--end-group -lz -ljson-c \
+            "$build"/*.a "$build"/tools/meson/embedded/*.a -Wl,--end-group -lz -ljson-c \
             "-Wl,--dynamic-list=$root/sim/search/fuzzing/sancov.list" || exit 1
     done
 fi
