@@ -18,9 +18,7 @@
 #include "raftsim/disk.h"
 #include "raftsim/node.h"
 
-constexpr int BATCH_MAX = NODE_WRITE_MAX / 2;
-constexpr int LOG_MAX = 512;
-constexpr int TAIL_MAX = LOG_MAX / 4;
+enum { BATCH_MAX = NODE_WRITE_MAX / 2, LOG_MAX = 512, TAIL_MAX = LOG_MAX / 4 };
 
 /* No term or index gets here by counting. A packet with a higher one is ignored, because it could
  * make a counter wrap around. */
@@ -53,7 +51,7 @@ struct message {
     uint64_t count; /* Append. */
     struct node_entry entries[BATCH_MAX];
 };
-constexpr int MESSAGE_HEAD = offsetof(struct message, entries);
+enum { MESSAGE_HEAD = offsetof(struct message, entries) };
 
 static_assert(sizeof(struct message) == 8 * 8 + BATCH_MAX * 40, "a message has no padding");
 static_assert(sizeof(struct message) <= NODE_PACKET_MAX, "a packet holds a message");
@@ -138,7 +136,7 @@ static bool has_room(const struct naive *n, uint64_t type) {
 static void cut_and_put(struct naive *n, uint64_t index, struct item item) {
     assert(index > n->commit && index <= n->last + 1 && index - n->snapshot.index <= LOG_MAX);
     struct item *log = realloc(n->log, (index - n->snapshot.index) * sizeof item);
-    assert(log != nullptr);
+    assert(log != NULL);
     n->log = log;
     n->last = index;
     *item_at(n, index) = item;
@@ -175,7 +173,7 @@ static void install_snapshot(struct naive *n, struct node_snapshot snapshot, uin
     n->out->chunk.size = n->out->chunk.length = size;
     n->out->chunk.offset = 0;
     free(n->log);
-    n->log = nullptr;
+    n->log = NULL;
     n->last = n->commit = snapshot.index;
     save_snapshot(n, snapshot, size);
     n->out->save_from = snapshot.index + 1;
@@ -193,7 +191,7 @@ static void post_message(struct naive *n, node_id target, struct message message
     message.term = n->term;
     size_t size = MESSAGE_HEAD + message.count * sizeof message.entries[0];
     void *bytes = malloc(size);
-    assert(bytes != nullptr);
+    assert(bytes != NULL);
     memcpy(bytes, &message, size);
     n->sent[n->sent_count++] = bytes;
     uint64_t after = is_promise(&message) && n->written > n->durable ? n->written : 0;
@@ -454,10 +452,10 @@ static void begin_call(struct naive *n, struct node_effects *out) {
     node_effects_begin(out);
 }
 
-static void naive_start(void *node, const struct node_config *config, const struct disk *disk,
-                        struct node_effects *out) {
+static void start(void *node, const struct node_config *config, const struct disk *disk,
+                  struct node_effects *out) {
     struct naive *n = calloc(1, sizeof *n);
-    assert(n != nullptr);
+    assert(n != NULL);
     *(struct naive **)node = n;
     n->config = *config;
     n->voters = disk->image.members.voters;
@@ -472,7 +470,7 @@ static void naive_start(void *node, const struct node_config *config, const stru
     out->timer = NODE_TIMER_ELECTION;
 }
 
-static void naive_step(void *node, const struct node_event *event, struct node_effects *out) {
+static void step(void *node, const struct node_event *event, struct node_effects *out) {
     struct naive *n = open_node(node);
     begin_call(n, out);
     switch (event->type) {
@@ -494,14 +492,14 @@ static void naive_step(void *node, const struct node_event *event, struct node_e
     assert(false);
 }
 
-static void naive_stop(void *node) {
+static void stop(void *node) {
     struct naive *n = open_node(node);
     free_sent(n);
     free(n->log);
     free(n);
 }
 
-static void naive_view(const void *node, struct node_view *out) {
+static void view(const void *node, struct node_view *out) {
     const struct naive *n = open_node(node);
     *out = (struct node_view){.role = n->role,
                               .vote = n->vote,
@@ -513,29 +511,29 @@ static void naive_view(const void *node, struct node_view *out) {
                               .snapshot = n->snapshot};
 }
 
-static struct node_entry naive_entry(const void *node, uint64_t index) {
+static struct node_entry entry(const void *node, uint64_t index) {
     return item_at(open_node(node), index)->entry;
 }
 
-static enum node_verdict naive_verdict(const void *node, uint64_t index) {
+static enum node_verdict verdict(const void *node, uint64_t index) {
     (void)node, (void)index;
     return NODE_EXECUTED;
 }
 
-static void naive_members(const void *node, struct node_members *out) {
+static void members(const void *node, struct node_members *out) {
     *out = (struct node_members){.voters = open_node(node)->voters};
 }
 
-static void naive_image(const void *node, struct node_image *out) {
+static void image(const void *node, struct node_image *out) {
     *out = (struct node_image){.size = open_node(node)->size};
-    naive_members(node, &out->members);
+    members(node, &out->members);
 }
 
-static struct node_progress naive_progress(const void *node, node_id peer) {
+static struct node_progress progress(const void *node, node_id peer) {
     return open_node(node)->peers[peer];
 }
 
-static bool naive_promise(const void *bytes, size_t size, struct promise *out) {
+static bool promise(const void *bytes, size_t size, struct promise *out) {
     struct message m;
     if (!read_message(bytes, size, &m) || !is_promise(&m)) return false;
     out->type = m.kind == MESSAGE_REPLY ? PROMISE_APPEND : PROMISE_VOTE;
@@ -546,7 +544,7 @@ static bool naive_promise(const void *bytes, size_t size, struct promise *out) {
     return m.kind == MESSAGE_VOTE || m.agreed;
 }
 
-static void naive_describe(const void *bytes, size_t size, char *text, size_t text_size) {
+static void describe(const void *bytes, size_t size, char *text, size_t text_size) {
     typedef unsigned long long ull;
     static const char *const kinds[] = {[MESSAGE_VOTE] = "vote",
                                         [MESSAGE_BALLOT] = "vote-reply",
@@ -573,15 +571,15 @@ const struct node_impl node_naive = {
     .size = sizeof(struct naive *),
     .log_max = LOG_MAX,
     .supports = NODE_HAS_NEXT | NODE_HAS_NOOP | NODE_HAS_PENDING_WRITES,
-    .start = naive_start,
-    .step = naive_step,
-    .stop = naive_stop,
-    .view = naive_view,
-    .entry = naive_entry,
-    .verdict = naive_verdict,
-    .members = naive_members,
-    .image = naive_image,
-    .progress = naive_progress,
-    .promise = naive_promise,
-    .describe = naive_describe,
+    .start = start,
+    .step = step,
+    .stop = stop,
+    .view = view,
+    .entry = entry,
+    .verdict = verdict,
+    .members = members,
+    .image = image,
+    .progress = progress,
+    .promise = promise,
+    .describe = describe,
 };
