@@ -50,14 +50,21 @@ clang_tidy() {
 
 # Of the commands that compile a file, one is enough: that with marks, which sees the most code. Each assertion of a test doubles
 # the analyzer's paths, and the sanitizers run the one that is taken.
+#
+# The files of a module are checked as the unit that the build compiles. Only --deep checks each alone, because the analyzer ignores
+# included files. That also shows whether each file includes what it uses.
 lint_c() {
+    (cd "$build" && find . -name '*-unity*.c' -exec grep -H '^#include' {} +) >"$work/units"
     sources '*.c' raft reports sim fuzz examples/server tests/checks/porcupine tests/support | grep -vE "$deep_only" |
         jq --raw-input --raw-output --slurpfile database "$build/compile_commands.json" --arg root "$PWD" --arg analyzer "$analyzer" \
-            --arg no_analyzer "$no_analyzer" '("../" + .) as $file | [$database[0][] | select(.file | IN($file, $root + $file[2:])).command]
-            | max_by(contains("RAFT_MARKS")) // error("the build lacks \($file)")
-            | sub("^.*? -I"; "-I") | sub(" -MD .*"; "") | split($root) | join("..")
-            | "\(if $file | contains("/tests/") then $no_analyzer else $analyzer end) \($file) \(.)"' >"$work/commands" &&
-        (cd "$build" && clang_tidy <"$work/commands")
+            --arg no_analyzer "$no_analyzer" --rawfile units "$work/units" '("../" + .) as $file | ($root + $file[2:]) as $path
+            | [$units | split("\n")[] | select(endswith("<\($path)>")) | split(":")[0][2:]] as $unit
+            | [$database[0][] | select(.file | IN($file, $path, $unit[]))] | max_by(.command | contains("RAFT_MARKS"))
+            // error("the build lacks \($file)")
+            | (.command | sub("^.*? -I"; "-I") | sub(" -MD .*"; "") | split($root) | join("..")) as $flags
+            | if $analyzer == $no_analyzer and (.file | IN($unit[])) then "\($no_analyzer),-bugprone-suspicious-include \(.file) \($flags)"
+              else "\(if $file | contains("/tests/") then $no_analyzer else $analyzer end) \($file) \($flags)" end' >"$work/commands" &&
+        sort -u "$work/commands" | (cd "$build" && clang_tidy)
 }
 
 # These files are compiled as a user compiles them.
