@@ -1,6 +1,7 @@
 """Makes pytest collect the files of cases (README.md), and gives tests in Python their fixtures."""
 
 import os
+import re
 import subprocess
 from functools import partial
 from pathlib import Path
@@ -91,8 +92,18 @@ def pytest_collect_file(file_path, parent):
     return kind.from_parent(parent, path=file_path) if kind and file_path.with_name("TOPIC").exists() else None
 
 
+def cases_of_other_commits(items):
+    """.ci/run sets ROTATION to a number, with which a topic of .ci/rotation runs a share of its cases, and at least one."""
+    shares = dict(re.findall(r"(?m)^(\w+) (\d+)$", (ROOT / ".ci/rotation").read_text()))
+    if not (os.environ.get("ROTATION") and items):
+        return []
+    count = min(int(shares.get(items[0].path.parent.name, 1)), len(items))
+    return [item for index, item in enumerate(items) if index % count != int(os.environ["ROTATION"]) % count]
+
+
 def pytest_collection_modifyitems(config, items):
     omitted = [item for item in items if item.get_closest_marker("full") and not IS_FULL]
+    omitted += cases_of_other_commits([item for item in items if item not in omitted])
     config.hook.pytest_deselected(items=omitted)
     items[:] = [item for item in items if item not in omitted]
 

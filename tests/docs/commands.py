@@ -30,6 +30,7 @@ TEMPLATES["sdk/java/threads/template/README.md"] = "java --threads"
 GROUPS = {
     "introduction": ["README.md", "docs/guide/2-tutorial.md", "scenarios/README.md"],
     "templates": list(TEMPLATES),
+    "servers": ["docs/guide/servers.md"],
     "fuzzing": ["docs/topics/fuzzing.md"],
     "adapters": ["adapters/etcd-raft/README.md", "adapters/libraft/README.md"],
 }
@@ -167,7 +168,7 @@ def main() -> int:
     parser.add_argument("pages", nargs="*", metavar="page", help=f"a file, or a group: {', '.join(GROUPS)}, manual")
     parser.add_argument("--rewrite", action="store_true", help="update the shown output, but never an exit status")
     arguments = parser.parse_intermixed_args()
-    names = arguments.pages or (["introduction", "manual"] if arguments.rewrite else ["introduction"])
+    names = arguments.pages or (["introduction", "manual", "servers"] if arguments.rewrite else ["introduction"])
     passed = True
     for page in [page for name in names for page in select(name)]:
         try:

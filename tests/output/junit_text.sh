@@ -6,7 +6,7 @@
 . "$(dirname "$0")/../lib.sh"
 require jq xmllint
 
-set -- run --node hosted:C01 --nodes 3 --seeds 1..5000
+set -- run --node hosted:P07 --nodes 3 --seeds 1..5000
 exits 1 "$@" --junit shrunk.xml
 valid_junit shrunk.xml
 xmllint --xpath 'string(//failure)' shrunk.xml >text

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from support import ROOT
-from support.simulator import BUDGET_FACTOR
+from support.simulator import BUDGET_FACTOR, with_named_checks
 
 FIXED = ["calm", "lossy", "split", "crashy"]
 COMMON = FIXED + ["swarm", "reads", "changes", "load", "independent", "moves", "warm-up", "late-warm-up", "absence", "slow-links"]
@@ -111,7 +111,7 @@ def test_coverage_lists_the_kinds_also_after_a_merge(sim):
     def table(result):
         return re.search(r"(?s)kinds of run .*?\n\n", result.out)[0]
 
-    campaign = "run --node hosted:C01 --seeds 1..300 --keep-going --no-shrink"
+    campaign = "run " + with_named_checks("--node hosted:C01 --seeds 1..300 --keep-going --no-shrink")
     result = sim.json(campaign, 1)
     kinds = result.summary["kinds"]
     assert sum(kind["runs"] for kind in kinds.values()) == 300

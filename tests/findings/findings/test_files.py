@@ -3,7 +3,7 @@
 import pytest
 
 VIOLATION = "violation promise-durable"
-RUN = "run --node mutant:P01"
+RUN = "run --node mutant:P01 --check all,promise-durable"  # A named rule needs no search for its harm.
 
 
 @pytest.fixture

@@ -49,7 +49,7 @@ PLACES = [
     Place("recheck.c:replay", f"run --node ./always.so {FEW} --recheck", "still fails",
           setup=f"raftsim run --node ./always.so {FEW} --recheck"),
     Place("base_comparison.c:base_comparison_run", f"run --node ./always.so --base ./template.so {FEW}", PANIC),
-    Place("base_comparison.c:run_benchmarks", f"run --node ./commits_alone.so {BENCHMARKS}", "commit-quorum"),
+    Place("base_comparison.c:compare_benchmarks", f"run --node ./commits_alone.so {BENCHMARKS}", "commit-quorum"),
 
     Place("scenario_replay.c:run_files", "replay election.scn --node ./always.so", PANIC),
     Place("command_replay.c:export_file", "replay election.scn --node ./once.so --dump dump", "--dump failed", 4, f"{ONCE}; rm -rf dump"),
@@ -177,7 +177,7 @@ def places_of_the_source():
         relative = path.relative_to(ROOT)
         function = ""
         for line in re.sub(r"(?s)/\*.*?\*/", "", path.read_text()).splitlines() * ("tests" not in relative.parts):
-            if definition := re.match(r"\w.*?(\w+)\(", line):
+            if definition := re.match(r"[\w[].*?(\w+)\(", line):
                 function, line = definition[1], line[definition.end():]
             if call.search(line):
                 yield (f"{path.name}:{function}", path.name, *map(str, relative.parents))
