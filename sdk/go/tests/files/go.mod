@@ -3,7 +3,7 @@ module files
 go 1.27.0
 
 require (
-	golang.org/x/sys v0.34.0
+	golang.org/x/sys v0.51.0
 	raftsim v0.0.0
 )
 

@@ -2,8 +2,9 @@ module streams
 
 go 1.27.0
 
-require raftsim v0.0.0
-
-require golang.org/x/net v0.41.0
+require (
+	golang.org/x/net v0.65.0
+	raftsim v0.0.0
+)
 
 replace raftsim => ../raftsim
