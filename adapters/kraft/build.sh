@@ -25,7 +25,7 @@ if [ -n "$path" ]; then
     done
 fi
 if ! MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" mvn --batch-mode --quiet --strict-checksums \
-    ${version:+"-Dkafka.version=$version"} compiler:compile dependency:copy-dependencies >"$work/log" 2>&1; then
+    ${version:+"-Dkafka.version=$version"} validate compiler:compile dependency:copy-dependencies >"$work/log" 2>&1; then
     if grep -qE 'Could not find artifact org.apache.kafka:|org.apache.kafka:[^ ]* was not found' "$work/log"; then
         unsupported "Kafka $version is not a release on Maven Central"
     fi

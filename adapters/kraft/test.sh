@@ -11,7 +11,7 @@ expect 0 '2 passed' run --node "$node" --seeds 2..3 --check-determinism
 expect 0 '10 passed' run --node "$node" --seeds 1..10 --check-determinism --profile load --nodes 3 --steps 400 \
     --set apply-mode=1 --set append-linger-ms=0 --set wall-clock=0
 cp "$here/reproduce/pom.xml" .
-mvn --batch-mode --quiet --strict-checksums dependency:copy-dependencies
+mvn --batch-mode --quiet --strict-checksums validate dependency:copy-dependencies
 ! java -cp 'target/dependency/*' "$here/reproduce/Reproduce.java" >out 2>&1 || fail "Reproduce.java reproduces nothing"
 [ "$(grep -cE '^(twoQuorums|twoLeaders|unsyncedCopy|earlyCommit): ' out)" -eq 4 ] || fail "Reproduce.java: $(cat out)"
 campaign_passes 1..100 # From 100 seeds on, one run may end at a limit of raftsim.

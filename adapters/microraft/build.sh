@@ -18,7 +18,7 @@ if [ -n "$path" ]; then
     copy_files "$sources" src/library io
 fi
 if ! MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" mvn --batch-mode --quiet --strict-checksums \
-    ${version:+"-Dmicroraft.version=$version"} compiler:compile dependency:copy-dependencies >"$work/log" 2>&1; then
+    ${version:+"-Dmicroraft.version=$version"} validate compiler:compile dependency:copy-dependencies >"$work/log" 2>&1; then
     if grep -qE 'Could not find artifact io.microraft:|io.microraft:microraft:[^ ]* was not found' "$work/log"; then
         unsupported "MicroRaft $version is not a release on Maven Central"
     fi

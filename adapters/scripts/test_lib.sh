@@ -84,7 +84,7 @@ injected_bug_is_found() {
 reproduces_alone() {
     cp "$here/reproduce/pom.xml" .
     _quick=-XX:TieredStopAtLevel=1 # The second compiler costs more than it saves in so short a run.
-    MAVEN_OPTS="$_quick ${MAVEN_OPTS:-}" mvn --batch-mode --quiet --strict-checksums dependency:copy-dependencies
+    MAVEN_OPTS="$_quick ${MAVEN_OPTS:-}" mvn --batch-mode --quiet --strict-checksums validate dependency:copy-dependencies
     javac -J$_quick -cp 'target/dependency/*' -d target "$here/reproduce/Reproduce.java"
     ! java $_quick -cp 'target:target/dependency/*' Reproduce >out 2>&1 || fail "Reproduce.java reproduces nothing"
     [ "$(grep -cE '^[a-z]+[A-Z][A-Za-z]*: ' out)" -eq "$1" ] || fail "Reproduce.java: $(cat out)"

@@ -20,7 +20,7 @@ take_classes() {
 # pinned release must match the file checksums. $output.d gets a copy of the SDK, whose runtime starts the JVM.
 maven_build() {
     if ! MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" mvn --batch-mode --quiet --strict-checksums \
-        ${version:+"-Dlibrary.version=$version"} compiler:compile dependency:copy-dependencies >"$work/log" 2>&1; then
+        ${version:+"-Dlibrary.version=$version"} validate compiler:compile dependency:copy-dependencies >"$work/log" 2>&1; then
         if grep -qE "Could not find artifact $1:|$1:[^ ]* was not found" "$work/log"; then
             unsupported "${here##*/} $version is not a release on Maven Central"
         fi

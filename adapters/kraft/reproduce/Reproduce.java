@@ -65,8 +65,9 @@ import org.apache.kafka.snapshot.Snapshots;
  * own log and quorum state in a temporary directory. The network and the time are virtual. The
  * first two end in conflicting commits. The others show a commit before a sync, but no loss.
  *
- * <p>Run {@code mvn dependency:copy-dependencies}, and then {@code java -cp 'target/dependency/*'
- * Reproduce.java}. It prints a line for each bug that occurs, and then exits with 1.
+ * <p>Run {@code mvn validate dependency:copy-dependencies}, and then
+ * {@code java -cp 'target/dependency/*' Reproduce.java}. It prints a line for each bug that occurs,
+ * and then exits with 1.
  */
 final class Reproduce implements Time, ExpirationService {
     private static final ListenerName LISTENER = new ListenerName("CONTROLLER");

@@ -57,7 +57,7 @@ import org.apache.ratis.util.TimeDuration;
  * is 1 if there was any.
  *
  * <pre>
- * mvn dependency:copy-dependencies
+ * mvn validate dependency:copy-dependencies
  * javac -cp 'target/dependency/*' -d target Reproduce.java
  * java -cp 'target:target/dependency/*' Reproduce
  * </pre>

@@ -45,7 +45,7 @@ import org.apache.commons.io.FileUtils;
  * there was any.
  *
  * <pre>
- * mvn dependency:copy-dependencies
+ * mvn validate dependency:copy-dependencies
  * java -cp 'target/dependency/*' Reproduce.java
  * </pre>
  */
