@@ -6,8 +6,8 @@ require (
 	github.com/hashicorp/go-hclog v1.6.3
 	github.com/hashicorp/go-msgpack/v2 v2.1.5
 	github.com/hashicorp/raft v1.8.0
-	github.com/hashicorp/raft-boltdb/v2 v2.3.0
-	go.etcd.io/bbolt v1.4.3
+	github.com/hashicorp/raft-boltdb/v2 v2.3.0 // 2.3.1 imports a package that the go-metrics of raft 1.8.0 lacks.
+	go.etcd.io/bbolt v1.5.1
 	raftsim v0.0.0
 )
 
