@@ -16,9 +16,9 @@ cargo_version() {
 crate_directory() { if [ -f "$path/$1/Cargo.toml" ]; then printf '%s\n' "$path/$1"; else printf '%s\n' "$path"; fi; }
 
 # cargo_build CRATE [OPTION]... - builds $output for the pinned release of the library CRATE, for $version or for the checkout $path.
-# The options are those of `cargo build`.
+# The options are those of `cargo build`. If Cargo.toml has several versions of the library, $dependency is the name of this one.
 cargo_build() {
-    _crate=$1
+    _crate=$1 _line="/^${dependency:-$1} = /"
     shift
     _needed=$(sed -n 's/^rust-version = "1\.\(.*\)"/\1/p' "$here/Cargo.toml")
     _minor=$(cargo --version | cut -d . -f 2)
@@ -29,15 +29,17 @@ cargo_build() {
     cargo_use_counters "$counters"
     if [ -n "$version" ]; then
         # Cargo selects a yanked release only by --precise, which needs a requirement that the locked release meets, too.
-        sed -i "/^$_crate = /s/\"=[^\"]*\"/\"*\"/" Cargo.toml
-        if ! cargo update --quiet "$_crate" --precise "$version" 2>errors; then
+        _pinned=$(sed -n "${_line}s/.*\"=\([^\"]*\)\".*/\1/p" Cargo.toml)
+        _range=$(printf '%s\n' "$version" "$_pinned" | sort -V | sed '1s/^/>=/; 2s/^/<=/' | paste -s -d ,)
+        sed -i "${_line}s/\"=[^\"]*\"/\"$_range\"/" Cargo.toml
+        if ! cargo update --quiet "$_crate@$_pinned" --precise "$version" 2>errors; then
             ! grep -q "no matching package named .$_crate. found" errors || unsupported "crates.io has no release $version of $_crate"
             cat errors >&2
             exit 1
         fi
     elif [ -n "$path" ]; then
         _quoted=$(crate_directory "$_crate" | sed 's/[\\"]/\\&/g; s/[\\|&]/\\&/g')
-        sed -i "/^$_crate = /s|version = \"=[^\"]*\"|path = \"$_quoted\"|" Cargo.toml
+        sed -i "${_line}s|version = \"=[^\"]*\"|path = \"$_quoted\"|" Cargo.toml
         cargo fetch --quiet
     else
         set -- "$@" --locked
@@ -59,17 +61,20 @@ cargo_build() {
     keep_sources "$(cargo_sources "$_crate" messages)"
 }
 
-# example_reproduces NAME - the program reproduce/NAME.rs shows its bug. The lock keeps another build from removing the program.
+# example_reproduces NAME [OPTION]... - the program reproduce/NAME.rs shows its bug. The lock keeps another build from removing the program.
 example_reproduces() {
-    flock "$CARGO_TARGET_DIR/raftsim.lock" cargo run --quiet --locked --manifest-path "$here/Cargo.toml" --example "$1" |
+    flock "$CARGO_TARGET_DIR/raftsim.lock" cargo run --quiet --locked --manifest-path "$here/Cargo.toml" --example "$@" |
         grep '^reproduced: ' || fail "the example $1 does not reproduce its bug"
 }
 
-# copy_crate CRATE DIRECTORY - makes a writable copy of the pinned release, which can stand for a checkout.
+# copy_crate CRATE DIRECTORY [OPTION]... - makes a writable copy of the pinned release, which can stand for a checkout.
+# The options select features.
 copy_crate() {
-    _manifest=$(cargo metadata --quiet --locked --format-version 1 --manifest-path "$here/Cargo.toml" |
-        jq -r --arg name "$1" '.packages[] | select(.name == $name) | .manifest_path')
-    cp -R "${_manifest%/*}" "$2" && chmod -R u+w "$2"
+    _crate=$1 _copy=$2
+    shift 2
+    _manifest=$(cargo metadata --quiet --locked --format-version 1 --manifest-path "$here/Cargo.toml" "$@" |
+        jq -r --arg name "$_crate" '.packages[] | select(.name == $name) | .manifest_path')
+    cp -R "${_manifest%/*}" "$_copy" && chmod -R u+w "$_copy"
 }
 
 # build_is_refused TEXT ARGUMENT... - the adapter's build.sh exits with 3, and prints one line with the text.

@@ -1,8 +1,10 @@
 //! A follower purges its log before it has stored the leader's snapshot, and cannot start again.
 //!
 //! The library passes the snapshot to the task of the state machine, and purges without waiting for
-//! it. The source of 0.10 waits. Run it with `cargo run --example early_purge`; it uses only
-//! openraft and Tokio.
+//! it. Version 0.10 waits. Run it with `cargo run --no-default-features -F v0-9 --example early_purge`;
+//! it uses only openraft and Tokio.
+extern crate openraft_0_9 as openraft;
+
 mod node;
 
 use std::time::Duration;

@@ -3,7 +3,10 @@
 //!
 //! The follower fails a debug assertion. In a release build it stores a log with a gap, and panics
 //! only after its state machine has skipped the committed entry. Run it with
-//! `cargo run --example skipped_entry`, with or without `--release`; it uses only openraft and Tokio.
+//! `cargo run --no-default-features -F v0-9 --example skipped_entry`, with or without `--release`;
+//! it uses only openraft and Tokio.
+extern crate openraft_0_9 as openraft;
+
 #[allow(dead_code)] // This program sends no snapshot.
 mod node;
 

@@ -2,8 +2,10 @@
 //!
 //! A follower that has lost a transfer, for example in a restart, normally refuses the next chunk. But
 //! a late copy of the first chunk begins the same snapshot again, and the library then accepts any
-//! offset. This has not been reported upstream. Run it with `cargo run --example snapshot_with_gap`;
-//! it uses only openraft and Tokio.
+//! offset. This has not been reported upstream. Run it with
+//! `cargo run --no-default-features -F v0-9 --example snapshot_with_gap`; it uses only openraft and Tokio.
+extern crate openraft_0_9 as openraft;
+
 mod node;
 
 const SNAPSHOT: &[u8] = b"x=1;y=2;z=3;";

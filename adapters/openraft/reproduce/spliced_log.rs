@@ -2,7 +2,10 @@
 //!
 //! Its replication tasks keep running, and read the log after the next leader has rewritten it. A
 //! follower that is still in the old term accepts the request, which breaks the Log Matching
-//! Property. Run it with `cargo run --example spliced_log`; it uses only openraft and Tokio.
+//! Property. Run it with `cargo run --no-default-features -F v0-9 --example spliced_log`;
+//! it uses only openraft and Tokio.
+extern crate openraft_0_9 as openraft;
+
 #[allow(dead_code)] // This program needs no snapshot.
 mod node;
 

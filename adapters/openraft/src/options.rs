@@ -8,6 +8,8 @@ pub const DECLARED: &[NodeOption] = &[
     NodeOption { name: "logs-since-last", values: &[256, 16, 2] },
     NodeOption { name: "trailing-entries", values: &[1000, 0, 3] },
     NodeOption { name: "purge-batch-size", values: &[1, 4] },
+    // In 0.10, heartbeats continue during this timeout, so a long one would look like a wait for them.
+    #[cfg(feature = "v0-9")]
     NodeOption { name: "install-snapshot-timeout-ms", values: &[200, 2000] },
     // The server calls `purge_log` with each request for a snapshot.
     NodeOption { name: "purge-on-request", values: &[0, 1] },
@@ -26,19 +28,23 @@ pub const DECLARED: &[NodeOption] = &[
     // `append` returns at once, and a task calls back after the sync.
     NodeOption { name: "async-append", values: &[0, 1] },
     // A purge is written only after the snapshot that covers it, which avoids a known bug.
+    #[cfg(feature = "v0-9")]
     NodeOption { name: "late-purge", values: &[0, 1] },
     // The state machine waits this long, and then handles all calls that have queued up.
     NodeOption { name: "apply-delay-ms", values: &[0, 5, 60] },
-    // A replication task waits this long for entries, while the log may change.
+    // A task of the library waits this long for entries, while the log may change.
     NodeOption { name: "read-delay-ms", values: &[0, 5] },
     // Building a snapshot takes this long, while the state machine continues.
     NodeOption { name: "build-delay-ms", values: &[0, 60] },
-    // A larger request with several entries fails with `PayloadTooLarge`; 0 is no limit.
+    // A larger request with several entries is cut, or in 0.9 fails with `PayloadTooLarge`; 0 is no limit.
     NodeOption { name: "append-bytes-max", values: &[0, 300] },
-    // The network sends half of the entries, and returns `PartialSuccess`.
+    // The network sends only half of the entries.
     NodeOption { name: "partial-appends", values: &[0, 1] },
     // The values are those of `RpcError`.
     NodeOption { name: "rpc-error", values: &[0, 1, 2] },
+    // A former leader starts an election as soon as it has restarted.
+    #[cfg(feature = "v0-10")]
+    NodeOption { name: "leader-restore", values: &[1, 0] },
 ];
 
 /// How an RPC without a reply ends.
@@ -82,7 +88,7 @@ impl Options {
             durable_machine: is_on("durable-machine"),
             unsaved_commit: is_on("unsaved-commit"),
             async_append: is_on("async-append"),
-            late_purge: is_on("late-purge"),
+            late_purge: cfg!(feature = "v0-9") && is_on("late-purge"),
             apply_delay: delay("apply-delay-ms"),
             read_delay: delay("read-delay-ms"),
             build_delay: delay("build-delay-ms"),
@@ -105,10 +111,14 @@ pub fn library_config(host: &Host, config: &raftsim::Config) -> openraft::Config
             _ => DEFAULTS.max_payload_entries,
         },
         snapshot_policy: openraft::SnapshotPolicy::LogsSinceLast(host.option("logs-since-last")),
+        #[cfg(feature = "v0-9")]
         snapshot_max_chunk_size: config.chunk_max.into(),
         max_in_snapshot_log_to_keep: host.option("trailing-entries"),
         purge_batch_size: host.option("purge-batch-size"),
+        #[cfg(feature = "v0-9")]
         install_snapshot_timeout: host.option("install-snapshot-timeout-ms"),
+        #[cfg(feature = "v0-10")]
+        enable_leader_restore: Some(host.option("leader-restore") != 0),
         ..DEFAULTS.clone()
     }
 }

@@ -1,15 +1,17 @@
 //! The library's log storage. It shares one record log with the state machine of machine.rs, so their
 //! writes become durable in the order of the library's calls.
-use crate::{Entry, LogId, Types, Vote, decode, encode, options::Options};
-use openraft::storage::{LogFlushed, RaftLogStorage};
-use openraft::{EntryPayload, LogState, RaftLogReader};
+use crate::version::{self, Applied, LogId, Meta, Types, Vote};
+use crate::{Entry, decode, encode, options::Options};
+#[cfg(feature = "v0-10")]
+use openraft::storage::IOFlushed;
+#[cfg(feature = "v0-9")]
+use openraft::storage::LogFlushed as IOFlushed;
+use openraft::{EntryPayload, LogState, RaftLogReader, storage::RaftLogStorage};
 use raftsim::{Host, NodeSet, task, task::SharedLog};
 use serde::{Deserialize, Serialize};
 use std::{cell::RefCell, collections::BTreeMap, future::Future, ops::RangeBounds, rc::Rc, time::Duration};
 
-pub type Result<T> = std::result::Result<T, openraft::StorageError<u32>>;
-pub type Meta = openraft::SnapshotMeta<u32, ()>;
-pub type Applied = (Option<LogId>, openraft::StoredMembership<u32, ()>);
+pub type Result<T> = std::result::Result<T, version::StoreError>;
 
 #[derive(Serialize, Deserialize)]
 pub enum Record {
@@ -24,8 +26,8 @@ pub enum Record {
 
 #[derive(Default)]
 pub struct State {
-    pub vote: Vote,
-    /// The candidate of this term. `vote` forgets it when another node becomes the leader.
+    pub saved_vote: Option<Vote>,
+    /// The candidate of this term. The vote forgets it when another node becomes the leader.
     pub candidate: Option<u32>,
     pub commit: Option<LogId>,
     pub log: BTreeMap<u64, Entry>,
@@ -43,8 +45,21 @@ pub struct State {
 }
 
 impl State {
+    pub fn vote(&self) -> Vote {
+        self.saved_vote.unwrap_or_else(|| Vote::new(0, 0))
+    }
+
     pub fn last(&self) -> Option<LogId> {
         self.log.values().next_back().map(|entry| entry.log_id).or(self.purged)
+    }
+
+    /// Returns the last entry of an installed snapshot whose purge is still to come, if the log lacks that entry.
+    pub fn replacing_snapshot(&self) -> Option<LogId> {
+        self.applied.0.filter(|id| Some(*id) > self.purged && !self.has(id))
+    }
+
+    pub fn has(&self, id: &LogId) -> bool {
+        self.log.get(&id.index).is_some_and(|entry| entry.log_id == *id)
     }
 
     fn entries(&self, range: impl RangeBounds<u64>) -> Vec<Entry> {
@@ -58,10 +73,10 @@ impl State {
     pub fn update(&mut self, record: Record) {
         match record {
             Record::Vote(vote) => {
-                if vote.leader_id.term > self.vote.leader_id.term {
-                    self.candidate = vote.leader_id.voted_for.filter(|_| !vote.committed);
+                if vote.leader_id.term > self.vote().leader_id.term {
+                    self.candidate = version::candidate(vote).filter(|_| !vote.committed);
                 }
-                self.vote = vote;
+                self.saved_vote = Some(vote);
             }
             Record::Commit(id) => self.commit = id,
             Record::Append(new) => self.log.extend(new.into_iter().map(|e| (e.log_id.index, e))),
@@ -87,8 +102,8 @@ impl Store {
         let (disk, records) = SharedLog::open(host, "wal").expect("open");
         let (mut state, mut applied) = (State::default(), vec![]);
         if voters.contains(id) && !options.initialize {
-            let first = openraft::Membership::new(vec![voters.iter().collect()], None);
-            state.log.insert(0, Entry { log_id: LogId::default(), payload: EntryPayload::Membership(first) });
+            let first = BTreeMap::from_iter(voters.iter().map(|id| (id, ()))).into();
+            state.log.insert(0, Entry { log_id: version::first_id(), payload: EntryPayload::Membership(first) });
         }
         for record in records {
             match decode(&record) {
@@ -119,19 +134,24 @@ impl Store {
     }
 }
 
+#[cfg(feature = "v0-9")]
 impl RaftLogReader<Types> for Store {
     async fn try_get_log_entries<R: RangeBounds<u64>>(&mut self, range: R) -> Result<Vec<Entry>> {
         Ok(self.state.borrow().entries(range))
     }
 }
 
-/// The reader of a replication task. The log may change while it waits.
+/// The reader of a task of the library. The log may change while it waits.
 pub struct Reader(Store);
 
 impl RaftLogReader<Types> for Reader {
     async fn try_get_log_entries<R: RangeBounds<u64>>(&mut self, range: R) -> Result<Vec<Entry>> {
         self.0.delay(self.0.options.read_delay).await;
         Ok(self.0.state.borrow().entries(range))
+    }
+    #[cfg(feature = "v0-10")]
+    async fn read_vote(&mut self) -> Result<Option<Vote>> {
+        Ok(self.0.state.borrow().saved_vote)
     }
 }
 
@@ -145,14 +165,15 @@ impl RaftLogStorage<Types> for Store {
         let state = self.state.borrow();
         Ok(LogState { last_purged_log_id: state.purged, last_log_id: state.last() })
     }
+    #[cfg(feature = "v0-9")]
     async fn read_vote(&mut self) -> Result<Option<Vote>> {
-        Ok(Some(self.state.borrow().vote))
+        Ok(self.state.borrow().saved_vote)
     }
     async fn read_committed(&mut self) -> Result<Option<LogId>> {
         Ok(self.state.borrow().commit)
     }
     async fn save_vote(&mut self, vote: &Vote) -> Result<()> {
-        let is_new = vote.leader_id.term > self.state.borrow().vote.leader_id.term;
+        let is_new = vote.leader_id.term > self.state.borrow().vote().leader_id.term;
         self.state.borrow_mut().is_vote_unsent |= is_new;
         self.save(Record::Vote(*vote)).await
     }
@@ -163,9 +184,12 @@ impl RaftLogStorage<Types> for Store {
         }
         self.save(Record::Commit(id)).await
     }
-    async fn append<I: IntoIterator<Item = Entry>>(&mut self, entries: I, flushed: LogFlushed<Types>) -> Result<()> {
+    async fn append<I: IntoIterator<Item = Entry>>(&mut self, entries: I, flushed: IOFlushed<Types>) -> Result<()> {
         let record = Record::Append(Vec::from_iter(entries));
         let sync = self.disk.append(&encode(&record));
+        #[cfg(feature = "v0-10")]
+        let flush = async { flushed.io_completed(sync.await) };
+        #[cfg(feature = "v0-9")]
         let flush = async { flushed.log_io_completed(sync.await) };
         if self.options.async_append {
             task::spawn(flush);
@@ -175,6 +199,11 @@ impl RaftLogStorage<Types> for Store {
         self.state.borrow_mut().update(record);
         Ok(())
     }
+    #[cfg(feature = "v0-10")]
+    async fn truncate_after(&mut self, kept: Option<LogId>) -> Result<()> {
+        self.save(Record::Truncate(kept.map_or(0, |id| id.index + 1))).await
+    }
+    #[cfg(feature = "v0-9")]
     async fn truncate(&mut self, id: LogId) -> Result<()> {
         self.save(Record::Truncate(id.index)).await
     }
