@@ -7,7 +7,7 @@
   <version>0.6.0</version>
 
   <properties>
-    <library.version>3.2.0</library.version>
+    <library.version>3.3.1</library.version>
     <maven.compiler.source>25</maven.compiler.source>
     <maven.compiler.target>25</maven.compiler.target>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -7,7 +7,7 @@
   <version>0.6.0</version>
 
   <properties>
-    <library.version>3.2.0</library.version>
+    <library.version>3.3.1</library.version>
   </properties>
 
   <dependencies>
@@ -18,7 +18,7 @@
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-metrics-default</artifactId>
+      <artifactId>ratis-metrics-dropwizard3</artifactId>
       <version>${library.version}</version>
     </dependency>
   </dependencies>

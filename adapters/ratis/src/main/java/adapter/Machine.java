@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -19,6 +20,7 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.AtomicFileOutputStream;
 import org.apache.ratis.util.LifeCycle.State;
+import org.apache.ratis.util.MD5FileUtil;
 import raftsim.Host;
 
 /** Passes commands on to the host's state machine, and keeps its snapshots in single files. */
@@ -55,9 +57,11 @@ final class Machine extends BaseStateMachine {
         try (OutputStream out = new AtomicFileOutputStream(file)) {
             out.write(host.snapshot());
         }
+        // From 3.3 on, a restart prefers an older snapshot to one without this digest.
+        MD5Hash digest = MD5FileUtil.computeAndSaveMd5ForFile(file);
         Syncs.sync(file.getParentFile());
         latest = storage.updateLatestSnapshot(
-                new SingleFileSnapshotInfo(new FileInfo(file.toPath(), null), last));
+                new SingleFileSnapshotInfo(new FileInfo(file.toPath(), digest), last));
         return last.getIndex();
     }
 

@@ -114,7 +114,7 @@ final class Transport implements ServerFactory, RaftServerRpc, RaftServerAsynchr
                 || reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS) {
             return reply;
         }
-        // The leader takes the next index of any reply for a match (RATIS-2605). That frequent bug
+        // In 3.2, the leader takes the next index of any reply for a match (RATIS-2605). That bug
         // would hide all others, so the reply is limited to what the heartbeat has compared.
         long next = request.hasPreviousLog() ? request.getPreviousLog().getIndex() + 1
                 : followers.get(RaftPeerId.valueOf(request.getServerRequest().getReplyId()))
