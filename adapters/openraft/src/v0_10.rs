@@ -182,7 +182,11 @@ pub async fn serve(raft: &Raft, store: &Store, call: task::Call) {
         }
         Request::Transfer(request) => {
             let reply = raft.handle_transfer_leader(request).await.map_err(RaftError::<Types>::Fatal);
-            call.reply(&encode(&reply), format_args!("timeout-now-reply accepted {}", matches!(reply, Ok(Ok(())))), None);
+            call.reply(
+                &encode(&reply),
+                format_args!("timeout-now-reply accepted {}", matches!(reply, Ok(Ok(())))),
+                None,
+            );
         }
     }
 }
