@@ -33,7 +33,7 @@ pub const HEARTBEAT: Duration = Duration::from_millis(50);
 pub const ELECTION_MAX: Duration = Duration::from_millis(600);
 
 pub fn candidate(vote: Vote) -> Option<u32> {
-    Some(vote.leader_id.voted_for).filter(|_| vote.leader_id.term > 0)
+    (vote.leader_id.term > 0).then_some(vote.leader_id.voted_for)
 }
 
 pub fn is_granted(reply: &BallotReply, _: Vote) -> bool {
