@@ -8,7 +8,7 @@ for file in template/node.c tests/test_sdk.c ../tests/fake_host.c ../tests/event
     *tests/*) checks='-bugprone-assert-side-effect,-misc-unused-parameters,-clang-analyzer-*' defines=-D_GNU_SOURCE ;;
     *) checks='' defines='' ;;
     esac
-    succeeds "${CLANG_TIDY:-clang-tidy-19}" --quiet --header-filter=sdk/c/ --checks="$checks" "$sdk/$file" -- \
+    succeeds "${CLANG_TIDY:-clang-tidy-22}" --quiet --header-filter=sdk/c/ --checks="$checks" "$sdk/$file" -- \
         -std=c23 $defines -I"$root/include" -I"$root/sdk/tests" -I"$sdk/include" -I"$root/sim"
 done
 succeeds shellcheck "$sdk/raftsim-test"
