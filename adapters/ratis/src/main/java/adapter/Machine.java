@@ -3,7 +3,11 @@ package adapter;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -54,15 +58,34 @@ final class Machine extends BaseStateMachine {
     public long takeSnapshot() throws IOException {
         TermIndex last = getLastAppliedTermIndex();
         File file = storage.getSnapshotFile(last.getTerm(), last.getIndex());
-        try (OutputStream out = new AtomicFileOutputStream(file)) {
-            out.write(host.snapshot());
-        }
-        // From 3.3 on, a restart prefers an older snapshot to one without this digest.
-        MD5Hash digest = MD5FileUtil.computeAndSaveMd5ForFile(file);
+        byte[] state = host.snapshot();
+        write(file, state);
+        MD5Hash digest = saveDigest(file, state);
         Syncs.sync(file.getParentFile());
         latest = storage.updateLatestSnapshot(
                 new SingleFileSnapshotInfo(new FileInfo(file.toPath(), digest), last));
         return last.getIndex();
+    }
+
+    /**
+     * From 3.3 on, a restart prefers an older snapshot to one without a digest. The library's own
+     * function maps the snapshot, which would keep that file open until a garbage collection.
+     */
+    private static MD5Hash saveDigest(File file, byte[] state) throws IOException {
+        try {
+            String hex = HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(state));
+            String line = hex + " *" + file.getName() + "\n";
+            write(MD5FileUtil.getDigestFileForFile(file), line.getBytes(StandardCharsets.UTF_8));
+        } catch (NoSuchAlgorithmException error) {
+            throw new IllegalStateException(error);
+        }
+        return MD5FileUtil.readStoredMd5ForFile(file);
+    }
+
+    private static void write(File file, byte[] bytes) throws IOException {
+        try (OutputStream out = new AtomicFileOutputStream(file)) {
+            out.write(bytes);
+        }
     }
 
     /** The library pauses the state machine for each chunk of a snapshot. */
