@@ -30,7 +30,7 @@ if /usr/sbin/nats-server --version | grep -qF v2.9.10; then
     done
 fi
 
-command_exits 0 mvn --quiet -f executables/kafka.pom.xml dependency:copy-dependencies -DoutputDirectory=kafka-jars
+command_exits 0 mvn --quiet -f executables/kafka.pom.xml validate dependency:copy-dependencies -DoutputDirectory=kafka-jars
 command_exits 0 micromamba create --quiet --yes --prefix "$work/conda" --override-channels --channel conda-forge \
     nomad=1.11.3 mongodb=8.3.7 pymongo=4.18.2 msgpack-python=1.1 protobuf=6
 PATH=$work/conda/bin:$PATH

@@ -8,7 +8,7 @@ require mvn
 use_java_threads
 cp -R "$root/sdk/java/tests/libraries" project
 command_exits 0 env MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC" mvn --batch-mode --quiet --file project/pom.xml \
-    org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies -DoutputDirectory="$work/lib"
+    validate org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies -DoutputDirectory="$work/lib"
 # shellcheck disable=SC2086 # The command has several words.
 command_exits 0 $javac -cp 'lib/*' -sourcepath "$root/sdk/java/src/main/java:$root/sdk/java/tests/threads" project/*.java \
     "$root/sdk/java/tests/threads/Probes.java"

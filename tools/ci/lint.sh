@@ -123,6 +123,8 @@ lint_rust() {
         inputs "${manifest%/*}" sdk/rust | CARGO_TARGET_DIR=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/cargo \
             "$cached" cargo clippy --quiet --locked --all-targets --manifest-path "$manifest" -- -D warnings || return 1
     done
+    [ -n "$LINT_CACHE" ] || CARGO_TARGET_DIR=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/cargo cargo clippy --quiet --locked --all-targets \
+        --manifest-path adapters/openraft/Cargo.toml --no-default-features --features v0-9 -- -D warnings
 }
 
 # sdk_inputs DIRECTORY - the files that the script of that SDK reads.
