@@ -34,11 +34,15 @@ CASES = {
 }
 ROWS = "".join(path.read_text() for path in ROOT.glob("sim/**/*.def"))
 PROPERTIES = dict(re.findall(r'^PROPERTY\((\w+), \d+, "(.*?)"', ROWS, re.M))
+SHOWN = {}  # The record of each command that has run with the unchanged template. Several properties hold in the same one.
 
 
-def claims(sim, command, name, in_messages):
+def record_of(sim, command):
+    return sim.json(command).records("scenario" if command.startswith("replay") else "summary")[0]
+
+
+def claims(record, name, in_messages):
     """Returns the property's object in `held` and in `not_checked`, or None."""
-    record = sim.json(command).records("scenario" if command.startswith("replay") else "summary")[0]
     return [next((p for p in record[key] if (p["property"], p["in_messages"]) == (name, in_messages)), None)
             for key in ("held", "not_checked")]
 
@@ -51,11 +55,13 @@ def test_every_case_has_a_property():
 def test_a_property_is_held_only_with_its_evidence(sim, template, key):
     shown, hidden, edits, reason = CASES[key]
     name = PROPERTIES[key], key.startswith("WIRE_")
-    held, unchecked = claims(sim, shown, *name)
+    if shown not in SHOWN:
+        SHOWN[shown] = record_of(sim, shown)
+    held, unchecked = claims(SHOWN[shown], *name)
     assert held["cases"] > 0 and not unchecked
     for edit in edits:
         template("decoder.py", *edit)
-    held, unchecked = claims(sim, hidden, *name)
+    held, unchecked = claims(record_of(sim, hidden), *name)
     assert not held and reason in unchecked["reason"]
     lines = sim.run(f"{hidden} -v").out.splitlines()
     heading = "held in the decoded messages:" if name[1] else "held:"
@@ -64,8 +70,7 @@ def test_a_property_is_held_only_with_its_evidence(sim, template, key):
 
 
 def held(sim, command):
-    record = sim.json(command).records("scenario" if command.startswith("replay") else "summary")[0]
-    return {p["property"] for p in record["held"]}
+    return {p["property"] for p in record_of(sim, command)["held"]}
 
 
 def test_a_single_node_shows_only_that_a_leader_appends(sim):
