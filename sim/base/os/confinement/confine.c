@@ -18,6 +18,7 @@
 #include "temporary.h"
 #include "tool_files.h"
 
+static enum confine_loader loader = CONFINE_LOADER_SECOND_THREAD;
 static bool is_prepared, has_library, confines_children;
 static thread_local bool is_confined, is_loading;
 
@@ -72,16 +73,18 @@ __attribute__((destructor)) static void register_end(void) {
     if (is_prepared) on_exit(end_by_exit, nullptr);
 }
 
-/* After any other end, the temporary directory is removed a moment later. */
+/* After any other end, the temporary directory is removed a moment later. A caller that loads its nodes itself is a fuzz
+ * target, whose engine saves a failing input only if it finds these signals without a handler. */
 static void catch_ends(void) {
     static const int signals[] = {SIGHUP, SIGINT, SIGQUIT, SIGPIPE, SIGTERM, SIGABRT, SIGSEGV};
     const struct sigaction action = {.sa_handler = end_by_signal, .sa_flags = SA_ONSTACK};
+    atexit(explain_failed_load);
+    if (loader != CONFINE_LOADER_SECOND_THREAD) return;
     for (size_t i = 0; i < sizeof signals / sizeof signals[0]; i++) {
         struct sigaction former;
         sigaction(signals[i], nullptr, &former);
         if (former.sa_handler == SIG_DFL) sigaction(signals[i], &action, nullptr);
     }
-    atexit(explain_failed_load);
 }
 
 /* LeakSanitizer comes first, because Landlock would keep it from inspecting the other threads. */
@@ -148,8 +151,6 @@ static void *run_deputy(void *unused) {
     }
     return unused;
 }
-
-static enum confine_loader loader = CONFINE_LOADER_SECOND_THREAD;
 
 void confine_set_loader(enum confine_loader chosen) { loader = chosen; }
 
