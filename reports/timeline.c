@@ -293,7 +293,8 @@ static void note_row(struct timeline *t, const struct cluster *c, const struct r
     if (e->message != 0) CHANGE(t, row_message, e->message);
     CHANGE(t, row_line, t->line_of == nullptr ? 0 : t->line_of(t->line_context));
     note_words(t, c, e);
-    if (!(is_lost && a->slot == 0)) t->sender = t->row_count + is_before;
+    /* A loss without a slot is a part of the action before it, which may have sent more. */
+    if (!(is_lost && e->slot == 0)) t->sender = t->row_count + is_before;
     if (a->type == ACTION_END_FAULTS) t->liveness_row = t->row_count + 1;
     for (node_id id = 1; id <= t->node_count && !is_before; id++) note_node(t, c, e->performed, id);
     if (!is_before && !is_lost) {

@@ -150,6 +150,21 @@ static void check_logs(const struct timeline *t, const struct cluster *c) {
     free(nodes), free(from), free(counts), free(terms);
 }
 
+/* Each packet but a copy belongs to an event of its source, and that event is no loss. */
+static void check_senders(const struct timeline *t) {
+    const struct columns *columns = &t->columns;
+    uint64_t *rows = changes_of(columns, TIMELINE_message_row);
+    uint64_t *links = numbers_of(columns, TIMELINE_message_link);
+    uint64_t *kinds = numbers_of(columns, TIMELINE_row_kind);
+    uint64_t *nodes = numbers_of(columns, TIMELINE_row_nodes);
+    for (uint64_t i = 0; i < t->message_count; i++) {
+        if (links[i] & 1) continue;
+        cr_assert(nodes[rows[i]] / (t->node_count + 1) == links[i] >> 7);
+        cr_assert((kinds[rows[i]] & 64) == 0);
+    }
+    free(rows), free(links), free(kinds), free(nodes);
+}
+
 /* Goal: the state that the page shows is that of the run. Method: 200 runs under all faults end
  * after some hundred steps, and the columns are summed up to their end; in half of them some steps
  * in between are left out. */
@@ -177,6 +192,7 @@ Test(timeline, last_state_comes_back) {
         cr_assert((t->gap_row > 0) == (seed % 2 == 0));
         check_cells(t, s.cluster);
         check_logs(t, s.cluster);
+        check_senders(t);
         munmap(t, sizeof *t);
     }
     simulator_free(&s);

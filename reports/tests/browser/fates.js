@@ -53,8 +53,21 @@ async function readBrokenConnection(harness) {
   await harness.close(page, 'connection');
 }
 
+// A delivery makes n1 the leader, and two of its appends meet the partition.
+/** @param {Harness} harness */
+async function readCutLinks(harness) {
+  const page = await openScenario(harness, 'cut', 'cluster 5\nmode manual\npartition {n1 n2 n3} {n4 n5}\ntimeout n1\nsettle\n');
+  const { step, sent } = await packetsAt(page, '"becomes leader"');
+  harness.check(sent.slice(2).join() === `to n4: dropped at step ${step},to n5: dropped at step ${step}`, `a delivery lists all packets that it sends into a partition: ${sent}`);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('ArrowDown');
+  harness.check(/^lost n1 -> n4/.test(await page.locator('#event .words').innerText()) && await page.locator('#sent').count() === 0, 'and a loss sends none');
+  await harness.close(page, 'cut');
+}
+
 /** @param {Harness} harness */
 export async function readFates(harness) {
+  await readCutLinks(harness);
   await readEachFate(harness);
   await readBrokenConnection(harness);
 }
