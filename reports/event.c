@@ -31,6 +31,7 @@ static void emit_send(struct event_source *s, const struct cluster *c, const str
     struct report_event event = begin(REPORT_SEND, c, p);
     event.slot = slot;
     if (slot != 0 && packet->is_copy) event.original = find_original(&c->network, packet);
+    if (packet->sent_step != 0 && !packet->is_copy) event.held_steps = c->steps - packet->sent_step;
     event.node = packet->source;
     event.peer = packet->target;
     event.message = ++s->message_count;

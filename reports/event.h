@@ -29,11 +29,12 @@ struct report_event {
     uint64_t step, time_us;
     node_id node, peer; /* 0: none. */
     uint64_t message;   /* The identity of the packet, from 1 on; 0: the event is about none. */
-    uint32_t slot;     /* The slot of the packet in the network; 0: it is lost as it leaves, or with
+    uint32_t slot; /* The slot of the packet in the network; 0: it is lost as it leaves, or with
                     * its connection. Slots are used again. */
-    bool is_copy;      /* The network has doubled another packet, and this is the copy. */
-    uint32_t original; /* SEND of a copy: the slot of the packet that was doubled. */
-    char words[ACTION_TEXT_MAX];       /* The action, or what the packet says: first its type. */
+    bool is_copy;  /* The network has doubled another packet, and this is the copy. */
+    uint64_t held_steps;         /* SEND: the steps for which the packet has waited for a write. */
+    uint32_t original;           /* SEND of a copy: the slot of the packet that was doubled. */
+    char words[ACTION_TEXT_MAX]; /* The action, or what the packet says: first its type. */
     const struct performed *performed; /* The action, with the facts that it led to. */
 };
 

@@ -312,6 +312,7 @@ static void note_row(struct timeline *t, const struct cluster *c, const struct r
 static void note_message(struct timeline *t, const struct report_event *e) {
     CHANGE(t, message_id, e->message);
     CHANGE(t, message_row, t->sender);
+    ADD(t, message_held, e->held_steps);
     ADD(t, message_link, (unsigned)e->node << 7 | (unsigned)e->peer << 1 | e->is_copy);
     if (e->is_copy)
         CHANGE(t, message_original, e->original != 0 ? t->source.holders[e->original].message : 0);

@@ -2,7 +2,7 @@
  * nodes and their logs.
  *
  *     events --> rows:     step, time, kind, node, words, what it caused
- *                messages: the row that sent it, link, words; a row names the message that ends in it
+ *                messages: the row in which it leaves, link, words; a row names the message that ends in it
  *                cells:    row, node, the fields of the node that changed
  *                logs:     row, node, the entries that replace the end of its log
  *                applies:  row, node, index, command
@@ -32,7 +32,8 @@
     X(row_caused)                                                                                  \
     X(row_caused_numbers)                                                                          \
     X(message_id)                                                                                  \
-    X(message_row)                                                                                 \
+    X(message_row)      /* The row in which it enters the network. */                              \
+    X(message_held)     /* It was sent so many steps before that row. */                           \
     X(message_link)     /* source << 7 | target << 1 | is a copy */                                \
     X(message_original) /* Only of copies: the id of the packet that was doubled, or 0. */         \
     X(message_text)                                                                                \

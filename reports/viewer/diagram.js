@@ -181,16 +181,16 @@ class Diagram {
     this.long = [];
     for (let i = m.count - 1; i >= 0; i--) {
       const end = m.end[i] < 0 ? m.row[i] : m.end[i];
-      if (end - m.row[i] > LONG) this.long.push(i);
-      else for (let block = m.row[i] >> 8; block <= end >> 8; block++) this.firsts[block] = i;
+      if (end - m.origin[i] > LONG) this.long.push(i);
+      else for (let block = m.origin[i] >> 8; block <= end >> 8; block++) this.firsts[block] = i;
     }
   }
 
   messagesIn(first, last) {
-    const m = this.run.messages, found = this.long.filter(i => m.row[i] <= last && m.end[i] >= first);
-    for (let i = this.firsts[first >> 8]; i < m.count && m.row[i] <= last; i++) {
+    const m = this.run.messages, found = this.long.filter(i => m.origin[i] <= last && m.end[i] >= first);
+    for (let i = this.firsts[first >> 8]; i < m.count && m.row[i] <= last + LONG; i++) {
       const end = m.end[i] < 0 ? m.row[i] : m.end[i];
-      if (end >= first && end - m.row[i] <= LONG) found.push(i);
+      if (m.origin[i] <= last && end >= first && end - m.origin[i] <= LONG) found.push(i);
     }
     return found;
   }
@@ -405,9 +405,9 @@ class Diagram {
     if (this.height < 6) return;
     const related = new Set(run.sent(this.selected));
     if (run.message[this.selected] >= 0) related.add(run.message[this.selected]);
-    const m = run.messages, isHidden = i => this.foldAt(m.row[i]) && (fateOf(run, i).kind !== 'delivered' || this.foldAt(m.end[i]));
+    const m = run.messages, isHidden = i => this.foldAt(m.origin[i]) && (fateOf(run, i).kind !== 'delivered' || this.foldAt(m.end[i]));
     // Hundreds of packets may pass the screen on their way to or from the shared lane.
-    const isPassing = i => m.row[i] < first && m.end[i] > last && (this.lanes.isFolded(m.source[i]) || this.lanes.isFolded(m.target[i]));
+    const isPassing = i => m.origin[i] < first && m.end[i] > last && (this.lanes.isFolded(m.source[i]) || this.lanes.isFolded(m.target[i]));
     const found = this.messagesIn(Math.max(0, first - 1), last).filter(i => !this.cited.has(i) && !isPassing(i) && !isHidden(i));
     for (const i of found) if (!related.has(i)) this.drawMessage(i, false);
     for (const i of found) if (related.has(i)) this.drawMessage(i, true);

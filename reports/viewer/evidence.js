@@ -89,7 +89,7 @@ function involvedNodes(run) {
 function packetLine(run, citation, message) {
   const m = run.messages, sent = m.origin[message], end = m.end[message];
   return make('p', { class: 'packet' }, `packet from n${m.source[message]}: `, make('code', {}, m.text.get(message)), m.isCopy[message] === 1 && ' (a duplicate)',
-    ', sent at ', stepLink(run, sent), end !== citation.row && [', delivered at ', stepLink(run, end)]);
+    ', sent in ', stepLink(run, sent), end !== citation.row && [', received in ', stepLink(run, end)]);
 }
 
 /** @param {Run} run @param {Citation[]} citations */

@@ -6,15 +6,16 @@
 // parting.js - the first event in which a node does something else than a correct one, which plays the same scenario.
 // Most often that is the bug.
 
-// What the event has led to, in three lists: what it is seen to do, what it knows then, and what it says to others.
+// What the event has led to, in three lists: what it is seen to do, what it knows then, and what it says to others. A packet counts
+// when it leaves, because one run may end while it is still held.
 /** @param {Run} run @param {number} row */
 function deedsOf(run, row) {
   const node = run.node[row], state = node > 0 ? run.state(node, row) : null, m = run.messages;
   const held = state?.role === 3 ? run.nodes.map(peer => [peer, run.progress(node, peer, row)?.match]) : [];
-  const granted = run.sent(row).filter(i => m.text.startsWith(i, 'pre-vote-reply granted')).map(i => `grants n${m.target[i]} its pre-vote`);
+  const granted = run.leaving(row).filter(i => m.text.startsWith(i, 'pre-vote-reply granted')).map(i => `grants n${m.target[i]} its pre-vote`);
   return [[...run.items(row), ...granted, state?.transfer && `keeps transferring leadership to n${state.transfer}`].filter(Boolean),
     [state && `has ${configurationText(state) || 'no voters'}`, ...held.map(([peer, match]) => match !== undefined && `has match index ${match} for n${peer}`)].filter(Boolean),
-    run.sent(row).map(i => `messages n${m.target[i]} with "${m.text.get(i)}"`)];
+    run.leaving(row).map(i => `messages n${m.target[i]} with "${m.text.get(i)}"`)];
 }
 
 /** @type {[RegExp, string][]} */

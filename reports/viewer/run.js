@@ -78,8 +78,10 @@ class Run {
   readMessages(columns, phrases) {
     const ids = columns.changes('message_id'), links = columns.numbers('message_link');
     const count = ids.length, rows = columns.changes('message_row');
-    // The row in which the node sent the packet. A copy appears later, when the network doubles it.
-    const origin = rows.slice();
+    // The row in which the node sent the packet, as the evidence counts it. It enters the network later if it waits for a write, or
+    // if it is a copy.
+    const held = columns.numbers('message_held');
+    const origin = rows.map((row, i) => held[i] > 0 ? this.rowsAt(this.step[row] - held[i], links[i] >> 7)[0] ?? row : row);
     this.messages = {
       count,
       row: rows,
@@ -420,8 +422,15 @@ class Run {
 
   seconds(row) { return (this.time[row] / 1e6).toFixed(6); }
 
-  // The messages that the row has sent.
+  // The messages that the row has sent, and the copies that appear in it.
   sent(row) {
+    const m = this.messages, found = [];
+    for (let i = lastUpTo(m.row, row - 1) + 1; i < m.count; i++) if ((m.isCopy[i] ? m.row[i] : m.origin[i]) === row) found.push(i);
+    return found;
+  }
+
+  // The messages that enter the network in the row.
+  leaving(row) {
     const found = [];
     for (let i = lastUpTo(this.messages.row, row); i >= 0 && this.messages.row[i] === row; i--) found.unshift(i);
     return found;

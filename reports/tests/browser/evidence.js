@@ -86,12 +86,33 @@ async function readStaleCommit(harness, observed) {
 /** @param {Harness} harness */
 async function readStaleRead(harness) {
   const screen = await firstScreen(harness, harness.report(join(harness.root, 'fuzz/mutants/scenarios/RD12.scn'), '--node', 'hosted:RD12'));
-  const packet = await visibleText(screen.page, '#evidence ol li:last-child .packet'), sent = Number(/sent at step (\d+)/.exec(packet)?.[1]);
+  const packet = await visibleText(screen.page, '#evidence ol li:last-child .packet'), sent = Number(/sent in step (\d+)/.exec(packet)?.[1]);
   const row = screen.rowOf(sent);
   harness.check(/from n2: append-reply/.test(packet) && await selectedStep(screen.page) - sent > 10, `a stale read names the old reply: ${packet}`);
   harness.check(row.length > 0 && screen.lines.some(({ y }) => y === row[0].y - 4), 'and highlights it from its sending');
   await checkEvidence(harness, screen, 'a stale read');
   await harness.close(screen.page, 'stale-read');
+}
+
+/**
+ * Returns the lines of evidence that the terminal prints, each with the line about its packet.
+ * @param {Harness} harness @param {string} file @param {string[]} options
+ */
+function printedEvidence({ raftsim }, file, ...options) {
+  const { stdout } = spawnSync(raftsim, ['replay', file, '--expect', 'pass', ...options], { encoding: 'utf8' });
+  return [...stdout.matchAll(/^ {4}(?:step (\d+): |before step 1, )(.*)(?:\n {6}(.*packet from .*))?/gm)].map(([, step, text, packet]) => ({ step: Number(step ?? 0), text, packet }));
+}
+
+// The acknowledgement of n3 waits for a sync.
+/** @param {Harness} harness */
+async function readHeldPacket(harness) {
+  const file = join(harness.root, 'fuzz/mutants/scenarios/R09.scn'), { page } = await firstScreen(harness, harness.report(file));
+  const [printed] = /sent in step \d+/.exec(printedEvidence(harness, file).filter(item => item.packet).at(-1).packet), line = page.locator('#evidence .packet').last();
+  harness.check((await line.innerText()).includes(printed), `a held packet was ${printed}, as in the terminal: ${await line.innerText()}`);
+  await line.locator('.jump').click();
+  const sent = await page.locator('#sent').innerText();
+  harness.check(sent.includes(`held until step ${await selectedStep(page) + 1}`), `and that step lists it: ${sent}`);
+  await harness.close(page, 'held-packet');
 }
 
 // The second append waits in the inbox of n2 during a sync, and n2 panics over it after another one.
@@ -253,7 +274,7 @@ async function readPanickedServer(harness) {
 /** @param {Harness} harness */
 export async function readHostedFailures(harness) {
   for (const observed of ['calls', 'role', 'log', 'all']) await readStaleCommit(harness, observed);
-  for (const read of [readStaleRead, readPanic, readProbePanic, readForgottenVote, readDeletedEntry, readNotes, readSyncs, readEarlierViolation, readStall,
+  for (const read of [readStaleRead, readHeldPacket, readPanic, readProbePanic, readForgottenVote, readDeletedEntry, readNotes, readSyncs, readEarlierViolation, readStall,
     readLoggedStall])
     await read(harness);
   await readIntervals(harness);

@@ -8,10 +8,10 @@ import { join } from 'node:path';
  */
 
 /** @param {Harness} harness @param {string} name @param {string} text */
-function openScenario({ work, open, report }, name, text) {
+function openScenario({ work, open, report }, name, text, node = 'hosted:raft') {
   const file = join(work, `${name}.scn`);
   writeFileSync(file, text);
-  return open(report(file, '--node', 'hosted:raft'), '', {});
+  return open(report(file, '--node', node), '', {});
 }
 
 /**
@@ -65,8 +65,18 @@ async function readCutLinks(harness) {
   await harness.close(page, 'cut');
 }
 
+// The built-in node holds its requests until its vote is durable.
+/** @param {Harness} harness */
+async function readHeldPackets(harness) {
+  const page = await openScenario(harness, 'held', 'cluster 5\nmode manual\npartition {n1 n2 n3} {n4 n5}\ntimeout n1\nsettle\n', 'raft');
+  const { sent } = await packetsAt(page, '"becomes candidate"');
+  harness.check(/^to n2: delivered.*,to n3: delivered.*,to n4 n5: never enters the network$/.test(sent.join()), `an event lists all packets that it holds: ${sent}`);
+  await harness.close(page, 'held');
+}
+
 /** @param {Harness} harness */
 export async function readFates(harness) {
+  await readHeldPackets(harness);
   await readCutLinks(harness);
   await readEachFate(harness);
   await readBrokenConnection(harness);
