@@ -84,15 +84,27 @@ function conflictAt(views, index) {
 }
 
 /**
- * Returns the first index at which one log has ended and another has not. Logs differ in length all the time, so an end after
- * the index in question is no news.
- * @param {LogView[]} views @returns {Difference | undefined}
+ * Names the logs that end before the index, unless all or none do.
+ * @param {LogView[]} views @param {number} index @returns {Difference | undefined}
  */
-function firstLack(views, index = Infinity) {
-  const end = Math.min(...views.map(view => view.last)), shortest = views.filter(view => view.last === end);
-  if (shortest.length === views.length || end >= index) return undefined;
-  const nodes = [...new Set(shortest.flatMap(view => view.nodes))].sort((a, b) => a - b);
-  return { index: end + 1, text: `${nodes.length > 3 ? `${nodes.length} nodes` : names(nodes)} ${nodes.length > 1 ? 'lack' : 'lacks'} index ${end + 1}` };
+function lackAt(views, index) {
+  const shorter = views.filter(view => view.last < index);
+  if (shorter.length === 0 || shorter.length === views.length) return undefined;
+  const nodes = [...new Set(shorter.flatMap(view => view.nodes))].sort((a, b) => a - b);
+  return { index, text: `${nodes.length > 3 ? `${nodes.length} nodes` : names(nodes)} ${nodes.length > 1 ? 'lack' : 'lacks'} index ${index}` };
+}
+
+/**
+ * Returns the difference that bears on a failure. Some node of a large cluster always lags or has an old conflict, so the other nodes
+ * count only if they conflict at the index in question. Without one, the shortest log of an involved node is compared with all others.
+ * @param {LogView[]} all @param {number[]} involved @param {number | undefined} asked
+ */
+function failureDifference(all, involved, asked) {
+  const own = involved.length > 0 ? all.filter(view => involved.includes(view.nodes[0])) : all;
+  const index = asked ?? Math.min(...own.map(view => view.last)) + 1;
+  const difference = firstConflict(own) ?? lackAt(own, index);
+  if (asked === undefined) return difference ?? firstConflict(all) ?? lackAt(all, index);
+  return difference ?? conflictAt(all, asked) ?? { index, text: `failure at index ${index}` };
 }
 
 /**

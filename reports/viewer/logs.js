@@ -113,9 +113,8 @@ class LogTable {
     const isCited = hasFailed || (run.isBad && citations.some(citation => citation.row === row)), asked = isCited ? indexInQuestion(run) : undefined;
     const isAboutLogs = isCited && (asked !== undefined || ['progress', 'panic', ''].includes(run.about.check));
     const earlier = isAboutLogs && hasFailed && !isStall(run) ? earlierViews(run, citations, now, asked) : [], all = [...earlier, ...now];
-    const differenceOf = (/** @type {LogView[]} */ views) => firstConflict(views) ?? (isAboutLogs ? firstLack(views, asked) : undefined);
-    // Some node of a large cluster always has an old conflict, so one among the nodes or at the index of the failure comes first.
-    const difference = differenceOf(all.filter(view => involved.includes(view.nodes[0]))) ?? conflictAt(all, asked) ?? differenceOf(all);
+    const difference = isAboutLogs ? failureDifference(all, involved, asked)
+      : firstConflict(all.filter(view => involved.includes(view.nodes[0]))) ?? firstConflict(all);
     return { asked, earlier, difference, isAboutLogs };
   }
 

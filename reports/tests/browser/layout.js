@@ -154,8 +154,22 @@ async function followNotes({ root, report, open, check, close }) {
   await close(page, 'figure-8');
 }
 
+/**
+ * n1 commits entry 12 of an earlier term. n4 has another entry 2, and n5 has none at all.
+ * @param {Harness} harness
+ */
+async function readHint({ work, report, open, check, close }) {
+  const file = join(work, 'hint.scn');
+  writeFileSync(file, `cluster 5\nmode manual\nset batch-max 1\n${['n1', 'n2'].map(node => `start ${node} term 3 log 1/1 3/2..3/12\n`).join('')}` +
+    'start n3 term 3 log 1/1 3/2..3/11\nstart n4 term 3 log 1/1 2/2\npartition {n1 n2 n3} {n4 n5}\ntimeout n1\nsettle\n');
+  const page = await open(report(file, '--node', 'mutant:C01'), '', {}), hint = await visibleText(page, '#logs-difference');
+  check(/entry 12\b/.test(await visibleText(page, 'h1')) && hint === 'failure at index 12', `the hint is about the index of the failure: ${hint}`);
+  await close(page, 'hint');
+}
+
 /** @param {Harness} harness */
 export async function readLayouts(harness) {
+  await readHint(harness);
   const fifteen = conflictReport(harness, 15);
   await readLargeCluster(harness, fifteen, 15);
   await readLargeCluster(harness, conflictReport(harness, 63), 63);
