@@ -59,6 +59,7 @@ static void say_operation(struct play *p, uint64_t operation) {
     char words[40];
     const char *name = name_of(p, operation);
     snprintf(words, sizeof words, "c%u.%llu", client_of(operation), (ull)number_of(operation));
+    if (client_of(operation) == UINT16_MAX) strcpy(words, "command"); /* Unnamed, of `start`. */
     json_put_string(&p->json, NULL, name != NULL ? name : words);
 }
 

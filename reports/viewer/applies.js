@@ -40,8 +40,9 @@ class Applies {
 
   /** @param {number} at @returns {Apply} */
   get(at) {
-    const place = this.commands[at], id = `${this.clients[place]}.${this.numbers[place]}`;
-    return { row: this.rows[at], index: this.indexes[at], command: place < 0 ? '' : this.names.get(id) ?? `c${id}`, skipped: VERDICTS[this.kinds[at] & 3] };
+    const place = this.commands[at], client = this.clients[place], number = this.numbers[place];
+    const command = place < 0 ? '' : this.names.get(`${client}.${number}`) ?? commandName(client, number);
+    return { row: this.rows[at], index: this.indexes[at], command, skipped: VERDICTS[this.kinds[at] & 3] };
   }
 
   /** @param {number} row */

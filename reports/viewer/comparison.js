@@ -8,7 +8,7 @@ const CONTEXT = 2; // The number of indexes after the one in question whose earl
 
 /**
  * The log of `nodes` after `row`. Entries up to `base` are in a snapshot, unless `entries` has them.
- * @typedef {{ term?: number, text: string }} Entry
+ * @typedef {{ term?: number, text: string, isPreloaded?: boolean }} Entry
  * @typedef {{ nodes: number[], row: number, entries: Map<number, Entry>, applies: Map<number, Apply>, base: number, last: number,
  *   commit: number, applied: number, durable: number }} LogView
  * @typedef {{ index: number, text: string }} Difference

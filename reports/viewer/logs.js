@@ -7,7 +7,7 @@
 
 const UNMERGED_MAX = 7; // In a larger cluster, nodes with equal logs share a row, except for the most important ones.
 const OWN_ROWS = 4;
-const NAME_COLUMN = 88, ENTRY_COLUMN_MIN = 58, ENTRY_COLUMN_MAX = 116, ENTRY_LETTER = 6.3; // In pixels.
+const NAME_COLUMN = 88, TERM_COLUMN = 30, ENTRY_COLUMN_MIN = 58, ENTRY_COLUMN_MAX = 116, ENTRY_LETTER = 6.3; // In pixels.
 
 /** @param {Run} run @param {LogView} view @param {number} selected */
 function logHeading(run, { nodes, row }, selected) {
@@ -21,14 +21,19 @@ function logHeading(run, { nodes, row }, selected) {
   return make('th', { scope: 'row' }, `n${node} `, make('span', { class: `sign ${state.roleText}`, title }, state.alive ? state.sign : state.roleText));
 }
 
-/** @param {LogView} view @param {number} index @param {Entry | undefined} usual The entry that most nodes have there. */
-function entryBox(view, index, usual) {
+// A preloaded command follows from its term and index. Logs with no other commands show only their terms, as the paper's figures do.
+/** @param {Run} run */
+const showsOnlyTerms = run => hasLogs(run) && run.hasOnlyPreloaded;
+
+/** @param {Run} run @param {LogView} view @param {number} index @param {Entry | undefined} usual The entry that most nodes have there. */
+function entryBox(run, view, index, usual) {
   const entry = view.entries.get(index), command = view.applies.get(index)?.command;
   if (!entry) return index <= view.last && make('i', { class: 'entry snapshot' }, index <= view.base ? 'snapshot' : 'omitted');
   const marks = [index <= view.commit && ['committed', 'committed'], index > view.durable && ['pending', 'not yet durable'],
     usual && !isSameEntry(entry, usual) && ['other', 'differs from most logs'], index === view.applied && ['applied', 'last applied']].filter(Boolean);
   const hasTerm = entry.term !== undefined, title = [`${hasTerm ? `${entry.term}/` : ''}${index}: ${entry.text}`, ...marks.map(([, text]) => text)].join(', ');
-  return [make('i', { class: ['entry', ...marks.map(([name]) => name)].join(' '), title }, hasTerm && make('b', {}, entry.term), hasTerm && ' ', entry.text),
+  const text = !entry.isPreloaded && !showsOnlyTerms(run) && [hasTerm && ' ', entry.text];
+  return [make('i', { class: ['entry', ...marks.map(([name]) => name)].join(' '), title }, hasTerm && make('b', {}, entry.term), text),
     hasTerm && command && command !== entry.text ? make('small', { class: 'wrong' }, `but applied ${command}`) : null];
 }
 
@@ -83,7 +88,7 @@ class LogTable {
     this.first = 1;
     this.isHeld = false;
     const letters = hasLogs(run) ? run.longestEntry : 'no command'.length + 1;
-    this.columnWidth = Math.max(ENTRY_COLUMN_MIN, Math.min(ENTRY_COLUMN_MAX, letters * ENTRY_LETTER + 15));
+    this.columnWidth = showsOnlyTerms(run) ? TERM_COLUMN : Math.max(ENTRY_COLUMN_MIN, Math.min(ENTRY_COLUMN_MAX, letters * ENTRY_LETTER + 15));
     byId('logs').hidden = !hasLogs(run) && run.about.isStore;
     byId('logs-legend').hidden = !hasLogs(run);
   }
@@ -164,7 +169,7 @@ class LogTable {
         indexes.map((index, i) => make('th', { scope: 'col', class: classes[i] }, index)))),
       make('tbody', {}, views.map(view => make('tr', { class: view.row < row ? 'earlier' : view.nodes.includes(run.node[row]) && 'now' },
         logHeading(run, view, row), indexes.map((index, i) => make('td', { class: classes[i] },
-          i === 0 && view.last < index ? endNote(view) : entryBox(view, index, usual[i])))))));
+          i === 0 && view.last < index ? endNote(view) : entryBox(run, view, index, usual[i])))))));
     byId('logs-reply').replaceChildren(difference ? replyLine(run, views, difference.index, row) : '');
     this.drawPager(end);
   }

@@ -34,6 +34,15 @@ function idsOf(set) {
   return ids;
 }
 
+// An entry that the statement `start` does not name has this client, and its term and index as its number (scenario_play.c).
+const PRELOADED_CLIENT = 65535, PRELOADED_INDEXES = 2 ** 24, PRELOADED_NAME = /\bc65535\.(\d+)/g;
+
+// The name of a command for which the scenario has none. A preloaded one is written as in `start`.
+/** @param {number} client @param {number} number */
+function commandName(client, number) {
+  return client === PRELOADED_CLIENT ? `${Math.floor(number / PRELOADED_INDEXES)}/${number % PRELOADED_INDEXES}` : `c${client}.${number}`;
+}
+
 class Run {
   constructor(about, columns) {
     this.about = about;
@@ -177,6 +186,7 @@ class Run {
     this.logs = Array.from({ length: this.about.nodes + 1 }, () => []);
     this.longestEntry = 0; // In letters, with its term. Configurations do not count.
     let entry = 0, extra = 0;
+    const contents = new Set();
     for (let i = 0; i < rows.length; i++) {
       const entries = [];
       for (let j = 0; j < counts[i]; j++, entry++) {
@@ -184,13 +194,16 @@ class Run {
         if (types[entry] !== 0) {
           const client = a[extra], number = b[extra++];
           e.text = types[entry] === 3 ? membersText(client, number)
-            : names.get(client + '.' + number) ?? `c${client}.${number}`;
+            : names.get(client + '.' + number) ?? commandName(Number(client), Number(number));
+          e.isPreloaded = types[entry] !== 3 && Number(client) === PRELOADED_CLIENT;
+          contents.add(e.isPreloaded);
         }
-        if (types[entry] !== 3) this.longestEntry = Math.max(this.longestEntry, `${e.term} ${e.text}`.length);
+        if (types[entry] !== 3 && !e.isPreloaded) this.longestEntry = Math.max(this.longestEntry, `${e.term} ${e.text}`.length);
         entries.push(e);
       }
       this.logs[nodes[i]].push({ row: rows[i], from: this.origin + from[i], entries });
     }
+    this.hasOnlyPreloaded = contents.has(true) && !contents.has(false); // No-ops do not count.
     this.logRows = this.logs.map(changes => changes.map(change => change.row));
     this.knownLogs = [];
   }
@@ -381,7 +394,8 @@ class Run {
   // What the row has led to, as items: also the value of a read, commands that are not executed, a vote that a node no
   // longer knows, and the configuration that it now acts on.
   items(row) {
-    const caused = this.caused.get(row), items = caused ? splitItems(caused) : [], node = this.node[row];
+    const caused = this.caused.get(row).replace(PRELOADED_NAME, (_, number) => commandName(PRELOADED_CLIENT, Number(number)));
+    const items = caused ? splitItems(caused) : [], node = this.node[row];
     const told = items.map(item => item.startsWith('serves the read ') && node > 0 ? `${item}: ${this.valueText(node, row)}` : item);
     for (const { index, skipped } of this.applies.inRow(row)) if (skipped) told.push(`skips entry ${index}: ${skipped}`);
     if (node === 0 || row === 0) return told;

@@ -168,7 +168,19 @@ async function readHint({ work, report, open, check, close }) {
 }
 
 /** @param {Harness} harness */
+async function readPreloaded({ root, report, open, check, close }) {
+  const page = await open(report(join(root, 'scenarios/paper/figure-7.scn')), '', { viewport: WINDOWS[2] });
+  const rows = await page.locator('#logs-table tbody tr').allInnerTexts(), last = rows.at(-1).replace(/\s+/g, ' ').trim();
+  check((await shownIndexes(page)).includes(12) && last.endsWith(' 1 1 1 2 2 2 3 3 3 3 3'), `the logs of figure 7 are whole: ${last}`);
+  await close(page, 'figure-7');
+  const applied = await open(report(join(root, 'fuzz/mutants/scenarios/C01.scn')), '#step=17', {});
+  check(/answers 2\/2/.test(await applied.locator('#event').innerText()), 'an effect names a preloaded entry by its term and index');
+  await close(applied, 'preloaded');
+}
+
+/** @param {Harness} harness */
 export async function readLayouts(harness) {
+  await readPreloaded(harness);
   await readHint(harness);
   const fifteen = conflictReport(harness, 15);
   await readLargeCluster(harness, fifteen, 15);
