@@ -72,6 +72,7 @@ has_finding() {
     rm -rf campaign && mkdir campaign && cp "$released/$1/campaign.summary" campaign
     exits 0 report campaign
     has campaign/index.html "$signature"
+    has campaign/index.html "<p>failed</p>" # These records have no verdicts.
 }
 has_finding 97df766b/suspect 3 '.kind == "suspect" and .signature == "vote-once/vote-forgotten"'
 has_finding 97df766b/harm 1 '.signature == "commit-quorum/old-term-entry" and .harm_signature == "leader-completeness/elected-without-entry"'

@@ -37,6 +37,7 @@ static void show_seed(const struct finding *f, struct finding_row *example) {
     const struct signature *shrunk = f->shrunk.failure;
     if (example != nullptr) {
         const struct outcome_text text = outcome_describe(&f->outcome);
+        example->verdict = outcome_verdict(&f->outcome);
         finding_set(&example->message, shrunk != nullptr ? shrunk->sentence : text.message);
         finding_set(&example->cause, advice_cause(finding_violation(f)));
         finding_set(&example->again, f->again);

@@ -20,9 +20,13 @@
 /* The signature comes last, so that a long one does not push the numbers off the screen. */
 void summary_print_groups(const struct finding_table *t) {
     if (t->count == 0) return;
-    printf("\n%8s  first seed  finding\n", "seeds");
+    int width = (int)strlen("verdict");
+    for (const struct finding_row *row = t->rows; row < t->rows + t->count; row++)
+        if ((int)strlen(row->verdict) > width) width = (int)strlen(row->verdict);
+    printf("\n%8s  first seed  %-*s  finding\n", "seeds", width, "verdict");
     for (const struct finding_row *row = t->rows; row < t->rows + t->count; row++) {
-        printf("%8" PRIu64 "  %10" PRIu64, row->findings, row->first_seed);
+        printf("%8" PRIu64 "  %10" PRIu64 "  %-*s", row->findings, row->first_seed, width,
+               row->verdict);
         output_unbroken(stdout, "  ", row->signature);
     }
 }

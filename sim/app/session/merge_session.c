@@ -93,6 +93,7 @@ static void show_findings(const struct common_options *o, struct merge *m,
             if (o->format == OUTPUT_JSON) print_record(f);
         }
         struct finding_row *row = finding_table_find(groups, shortest->signature);
+        row->verdict = merge_group_verdict(m->findings + i, count);
         finding_set(&row->message, example.text);
         finding_set(&row->again, example.again);
         finding_set(&row->report, example.report);

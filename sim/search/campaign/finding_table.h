@@ -15,6 +15,7 @@ struct finding_table {
         uint64_t findings, first_seed;
         struct harm harm; /* The result of the one search for the harm of an early warning. */
         /* For a summary, these describe the first finding. Each may be nullptr. */
+        const char *verdict; /* From outcome_verdict(), so it is not owned. */
         char *message, *cause;
         char *again;    /* The command that reproduces it. */
         char *report;   /* The path of its HTML report. */

@@ -702,3 +702,17 @@ void merge_free(struct merge *m) {
     free(m->build);
     verdict_free(&m->verdict);
 }
+
+/* Each shard searches for the harm of an early warning by itself, so the worst result counts. */
+const char *merge_group_verdict(const struct listed_finding *group, size_t count) {
+    const struct listed_finding *worst = group;
+    for (const struct listed_finding *f = group; f < group + count; f++)
+        if (worst->code != EXIT_VIOLATED &&
+            (f->code == EXIT_VIOLATED || f->kind == OUTCOME_STALLED))
+            worst = f;
+    struct merged_finding loaded;
+    merged_finding_load(&loaded, worst);
+    const char *verdict = outcome_verdict(&loaded.outcome);
+    merged_finding_free(&loaded);
+    return verdict;
+}

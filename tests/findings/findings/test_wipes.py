@@ -13,4 +13,4 @@ def test_keep_going_counts_the_findings_of_each_kind(sim):
     options = "--set wipe-same-id=1 --check vote-once"  # One of 40 seeds fails.
     first, second = (finding["seed"] for finding in itertools.islice(sim.findings(options, "vote-once/*", 800), 2))
     out = sim.run(f"run {options} --seeds {first}..{second} --keep-going --no-shrink", 1).out
-    assert sum(map(int, re.findall(r"(?m)^ +(\d+) +\d+  vote-once\S*$", out))) == 2
+    assert sum(map(int, re.findall(r"(?m)^ +(\d+) +\d+  \w+ +vote-once\S*$", out))) == 2

@@ -33,8 +33,28 @@ def test_the_text_has_each_signature_once_and_junit_every_seed(sim, option):
     counts = signatures(sim.json(f"{CAMPAIGN} --no-shrink", 1))
     out = sim.run(f"{CAMPAIGN} --no-shrink --junit all.xml {option}", 1).out
     assert out.count("  explain: ") == len(counts) < counts.total()
-    assert {name: int(count) for count, name in re.findall(r"(?m)^ +(\d+) +\d+  (\S+)$", out)} == counts
+    assert {name: int(count) for count, name in re.findall(r"(?m)^ +(\d+) +\d+  \w+ +(\S+)$", out)} == counts
     assert (sim.work / "all.xml").read_text().count("<failure ") == counts.total()
+
+
+def verdicts(sim, out):
+    """Returns the verdict of each signature, which must be the same in the closing table and on the page."""
+    table = {name: verdict for verdict, name in re.findall(r"(?m)^ +\d+ +\d+  (\w+) +(\S+)$", out)}
+    assert {name: verdict for verdict, name in re.findall(r'(?s)<div class="count">.*?<p>(.*?)</p>.*?<h3>(.*?)</h3>', page(sim))} == table
+    return table
+
+
+def test_each_row_has_the_verdict_of_its_finding(sim):
+    kinds = {"@".join(filter(None, (finding["signature"], finding.get("variant")))): finding["kind"]
+             for finding in sim.json(f"{CAMPAIGN} --no-shrink", 1).findings}
+    assert verdicts(sim, sim.run(f"{CAMPAIGN} --no-shrink", 1).out) == kinds
+
+
+@pytest.mark.parametrize("kinds, worst", [(["suspect"], "suspect"), (["suspect", "stalled"], "stalled"), (["suspect", "violation", "stalled"], "violation")])
+def test_a_merged_row_has_the_worst_verdict_of_its_findings(sim, kinds, worst):
+    finding = sim.search("--node hosted:P01 --nodes 3 --steps 100", "promise-durable/*", 2)
+    (sim.work / "shard.json").write_text("".join(json.dumps(finding | {"kind": kind, "seed": seed}) + "\n" for seed, kind in enumerate(kinds, 1)))
+    assert list(verdicts(sim, sim.run("merge shard.json", None).out).values()) == [worst]
 
 
 def test_the_page_leads_to_each_report_after_a_move(sim):

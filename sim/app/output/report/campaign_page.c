@@ -45,7 +45,12 @@ static void write_count(FILE *out, struct json_object *row, uint64_t runs) {
     if (runs > 0 && seeds > 0 && seeds <= runs)
         fprintf(out, "<div class=\"share\"><div style=\"width:%.1f%%\"></div></div>",
                 100.0 * (double)seeds / (double)runs);
-    write_text(out, "<p>", json_member(row, "status"), "</p>");
+    /* A verdict replaces the word "failed". The records of earlier releases have none. */
+    const char *status = json_member_text(row, "status");
+    const bool is_failed = status != nullptr && strcmp(status, "failed") == 0;
+    write_text(out, "<p>", json_member(row, "verdict"), "</p>");
+    if (!is_failed || json_member_text(row, "verdict") == nullptr)
+        write_text(out, "<p>", json_member(row, "status"), "</p>");
     if (json_number(json_member(row, "base_seeds"), &seeds))
         fprintf(out, "<p>base: %" PRIu64 "</p>", seeds);
     fputs("</div>\n", out);
@@ -79,6 +84,7 @@ static void write_signatures(FILE *out, const struct campaign_page *page) {
         struct json_object *row = json_element(rows, i);
         fputs("<article", out);
         write_text(out, " data-status=\"", json_member(row, "status"), "\"");
+        write_text(out, " data-verdict=\"", json_member(row, "verdict"), "\"");
         fputc('>', out);
         write_count(out, row, runs);
         fputs("<div>", out);

@@ -37,6 +37,7 @@ static void put_example(struct record *r, const char *signature) {
     const struct finding_row *e = finding_table_find(r->groups, signature);
     char report[PATH_MAX];
     if (e == nullptr) return;
+    json_put_string(&r->json, "verdict", e->verdict);
     json_put_string(&r->json, "message", e->message);
     json_put_string(&r->json, "cause", e->cause);
     json_put_string(&r->json, "again", e->again);
