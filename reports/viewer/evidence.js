@@ -18,7 +18,7 @@ const UNCOUNTED = [[/^n\d+ (crashed|stopped|lost power|was killed|went down)/, /
 
 /** @param {Run} run @param {{ step: number, node: number, text: string }} item */
 function citedRow(run, { step, node, text }) {
-  const own = run.rowsAt(step, node), action = UNCOUNTED.find(([verb]) => verb.test(text))?.[1], first = lastUpTo(run.step, step - 1) + 1;
+  const own = node ? run.rowsAt(step, node) : [], action = UNCOUNTED.find(([verb]) => verb.test(text))?.[1], first = lastUpTo(run.step, step - 1) + 1;
   // A fault of the network is cited without a node, although its row may have one.
   const rows = !node ? Array.from({ length: lastUpTo(run.step, step) + 1 - first }, (_, i) => first + i) : own;
   return rows.filter(row => action?.test(run.action.get(row))).pop() ?? own[0] ?? (run.step[first] === step ? first : -1);
@@ -27,8 +27,8 @@ function citedRow(run, { step, node, text }) {
 /** @param {Run} run */
 const isStall = run => run.about.check === 'progress';
 
-/** The run of an early warning continues past this row to its harm. @param {Run} run */
-const failureRow = run => run.about.violation.harmStep ? run.rowOfStep(run.about.violation.step) : run.lastRow;
+/** The header and the button "Failure" name this row. The run of an early warning continues past it to its harm. @param {Run} run */
+const failureRow = run => run.about.violation.harmStep ? Math.max(0, citedRow(run, { step: run.about.violation.step, node: 0, text: '' })) : run.lastRow;
 
 /**
  * Returns the evidence that has a step, in time order. A panic, a breach of contract and a failure without such evidence also

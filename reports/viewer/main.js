@@ -45,7 +45,7 @@ function goTo(row, isJump = false, isStill = false) {
 }
 
 function goToFailure() {
-  goTo(page.run.lastRow, true);
+  goTo(failureRow(page.run), true);
   if (page.run.isBad) byId('inspector').scrollTop = 0;
 }
 
@@ -190,9 +190,8 @@ function showVerdict(run) {
   byId('verdict').className = isBad ? 'bad' : 'good';
   const section = about.section && !(about.isStore && about.section === 'host.h') ? ` (${about.section})` : ''; // A server never sees host.h.
   byId('outcome').textContent = about.check ? about.outcome.replace(/^violation |^stalled (?=progress)/, '') + section : about.outcome;
-  const time = run.hasTime ? `, ${run.seconds(run.lastRow)} s` : '';
-  byId('place').textContent = run.count === 0 ? '' :
-    about.violation.harmStep ? `at step ${about.violation.step}` : `at step ${run.step[run.lastRow]}${time}`;
+  const row = failureRow(run);
+  byId('place').textContent = `at step ${run.step[row]}${run.hasTime ? `, ${run.seconds(row)} s` : ''}`;
   byId('sentence').textContent = headlineOf(run);
   byId('sentence').classList.toggle('long', headlineOf(run).length > 120);
   const reference = /^reference "(.*)"/m.exec(about.scenario)?.[1];
@@ -242,8 +241,9 @@ function moveStory(direction) {
 
 function showPast() {
   // A failure is about all that its facts name, also where no message led from there.
-  const isFailure = page.run.isBad && page.row === page.run.lastRow, facts = isFailure ? document.querySelectorAll('#why [data-row]') : [];
-  page.diagram.past = byId('past').checked ? pastOf(page.run, [page.row, ...[...facts].map(fact => Number(fact.dataset.row))]) : null;
+  const isFailure = page.run.isBad && [failureRow(page.run), page.run.lastRow].includes(page.row);
+  const facts = [...isFailure ? document.querySelectorAll('#why [data-row]') : []].map(fact => Number(fact.dataset.row)).filter(row => row <= page.row);
+  page.diagram.past = byId('past').checked ? pastOf(page.run, [page.row, ...facts]) : null;
   page.diagram.request();
 }
 

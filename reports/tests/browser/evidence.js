@@ -216,6 +216,19 @@ async function readEarlierViolation(harness) {
   await harness.close(page, 'narrow');
 }
 
+// n3 votes twice in term 1, and later both candidates lead it.
+/** @param {Harness} harness */
+async function readHarm(harness) {
+  const file = writeScenario(harness, 'harm', 'timeout n1\ntimeout n2\ndeliver n2 -> n3 vote\ncrash n3\nrestart n3\ndeliver n1 -> n3 vote\nsettle\n');
+  const { page } = await firstScreen(harness, harness.report(file, '--node', 'mutant:P02'));
+  await page.keyboard.press('End');
+  const harm = await selectedStep(page), place = await visibleText(page, '#place');
+  await page.locator('#to-violation').click();
+  harness.check(place === `at step ${await selectedStep(page)}` && await selectedStep(page) < harm && /n1 -> n3 vote/.test(await page.locator('#event .words').innerText()),
+    `the header and the button name the step that breaks the rule: ${place}`);
+  await harness.close(page, 'harm');
+}
+
 // n2 refuses a command, and n3 logs markup instead of committing.
 /** @param {Harness} harness */
 async function readLoggedStall(harness) {
@@ -274,8 +287,8 @@ async function readPanickedServer(harness) {
 /** @param {Harness} harness */
 export async function readHostedFailures(harness) {
   for (const observed of ['calls', 'role', 'log', 'all']) await readStaleCommit(harness, observed);
-  for (const read of [readStaleRead, readHeldPacket, readPanic, readProbePanic, readForgottenVote, readDeletedEntry, readNotes, readSyncs, readEarlierViolation, readStall,
-    readLoggedStall])
+  for (const read of [readStaleRead, readHeldPacket, readPanic, readProbePanic, readForgottenVote, readDeletedEntry, readNotes, readSyncs, readEarlierViolation,
+    readHarm, readStall, readLoggedStall])
     await read(harness);
   await readIntervals(harness);
   if (process.arch === 'x64') for (const read of [readDeposedServer, readPanickedServer]) await read(harness);
