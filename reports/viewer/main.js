@@ -225,9 +225,10 @@ function showNotice(run) {
   byId('notice').textContent = notes.join(' ');
 }
 
+// Notes that end in the same row are read together, so they count as one.
 function showStory() {
-  const at = page.turns.filter(turn => turn.row <= page.row).length;
-  byId('story-count').textContent = `note ${at} of ${page.turns.length}`;
+  const stops = [...new Set(page.turns.map(turn => turn.end))];
+  byId('story-count').textContent = `note ${stops.filter(row => row <= page.row).length} of ${stops.length}`;
 }
 
 // A note describes the state after its last event, so the reader stops there.

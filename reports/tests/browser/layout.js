@@ -151,6 +151,13 @@ async function followNotes({ root, report, open, check, close }) {
   const logs = (await page.locator('#logs-table tbody tr').allInnerTexts()).map((/** @type {string} */ row) => row.match(/no-op|"x=1"/g).length);
   check((await visibleText(page, '#event .caption')).startsWith('(a) ') && logs.join() === '3,2,1,1,1', `note (a) of figure 8 stops at the logs of (a): ${logs}`);
   check((await drawnTexts(page)).some(({ text, y }) => text.startsWith('(a) ') && y > HEAD), 'and stands above its events');
+  await page.keyboard.press('Home');
+  const [first, total] = (await page.locator('#story-count').innerText()).match(/\d+/g).map(Number), counts = [];
+  for (let i = first; i < total; i++) {
+    await page.keyboard.press('s');
+    counts.push(await page.locator('#story-count').innerText());
+  }
+  check(counts.length > 3 && counts.every((text, i) => text === `note ${first + i + 1} of ${total}`), `each next note counts as one: ${counts}`);
   await close(page, 'figure-8');
 }
 
