@@ -98,6 +98,15 @@ class LogTable {
     this.row = row;
     this.followed = followed;
     this.draw();
+    this.revealRow();
+  }
+
+  // Scrolls only the table, whose heading covers its top, to the log of the event's node.
+  revealRow() {
+    const box = byId('logs-box'), row = box.querySelector('.now')?.getBoundingClientRect();
+    if (!row) return;
+    const top = box.querySelector('thead th').getBoundingClientRect().bottom, { bottom } = box.getBoundingClientRect();
+    box.scrollTop += Math.min(row.top - top, Math.max(0, Math.ceil(row.bottom - bottom)));
   }
 
   /** @param {number} first */

@@ -186,7 +186,22 @@ async function readPreloaded({ root, report, open, check, close }) {
 }
 
 /** @param {Harness} harness */
+async function followLogRows({ work, report, open, check, close }) {
+  const file = join(work, 'rows.scn');
+  writeFileSync(file, 'cluster 7\nmode manual\ntimeout n7\nsettle\n' + proposals('n7', 'x', 12) + 'timeout n1\ntimeout n6\nheartbeat n7\n');
+  const page = await open(report(file), '', { viewport: { width: 1366, height: 500 } }), hidden = [];
+  for (const key of ['End', 'ArrowUp', 'ArrowUp']) {
+    await page.keyboard.press(key);
+    const [box, head, row] = await Promise.all(['#logs-box', '#logs thead th >> nth=0', '#logs .now'].map(selector => page.locator(selector).boundingBox()));
+    if (row.y < head.y + head.height - 1 || row.y + row.height > box.y + box.height + 1) hidden.push(await page.locator('#logs .now th').innerText());
+  }
+  check(hidden.length === 0, `a low window shows the log of each event's node ${hidden}`);
+  await close(page, 'log-rows');
+}
+
+/** @param {Harness} harness */
 export async function readLayouts(harness) {
+  await followLogRows(harness);
   await readPreloaded(harness);
   await readHint(harness);
   const fifteen = conflictReport(harness, 15);
