@@ -89,8 +89,8 @@ function showNodes(run, row, selected) {
   const head = make('tr', {}, make('th', {}, 'node'), make('th', {}, run.about.hasRoles ? 'role' : 'state'), fields.map(([, name]) => make('th', {}, name)));
   const lines = run.nodes.map(node => {
     const now = run.state(node, row), before = row > 0 ? run.state(node, row - 1) : now;
-    const role = [now.roleText, ...troublesOf(now)].join(', ');
-    const cell = (/** @type {string} */ text, /** @type {boolean} */ isNew) => make('td', { class: isNew && 'new' }, isNew ? make('b', {}, text) : text);
+    const role = [make('span', { class: 'role' }, now.roleText), ...troublesOf(now).map(trouble => `, ${trouble}`)];
+    const cell = (/** @type {string | (Node | string)[]} */ text, /** @type {boolean} */ isNew) => make('td', { class: isNew && 'new' }, isNew ? make('b', {}, text) : text);
     return make('tr', { class: run.node[row] === node && 'now' },
       make('th', { scope: 'row' }, make('button', { type: 'button', class: 'node', 'data-node': node, 'aria-pressed': String(node === selected),
         title: 'Follow this node, and give it a lane' }, 'n' + node)),

@@ -199,8 +199,29 @@ async function followLogRows({ work, report, open, check, close }) {
   await close(page, 'log-rows');
 }
 
+// The heading of a gallery is the name of its directory.
+/** @param {Harness} harness */
+async function readOnPhone({ raftsim, work, open, check, close }) {
+  const name = 'scenarios_whose_directory_has_a_long_name', viewport = WINDOWS[0];
+  mkdirSync(join(work, name));
+  writeFileSync(join(work, name, 'a.scn'), `title "${name}"\ncluster 3\nset pre-vote on\nclock n1 slow 50\nisolate n1\nrun 2s\n`);
+  execFileSync(raftsim, ['report', name, '-o', 'phone'], { cwd: work });
+  const gallery = await open(join(work, 'phone/index.html'), '', { viewport, ready: 'main' });
+  check(await gallery.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'a gallery fits a phone');
+  await close(gallery, 'gallery-phone');
+  const page = await open(join(work, 'phone/a.html'), '#step=9999', { viewport });
+  const lines = await page.$$eval('#nodes tr:nth-child(2) td', (/** @type {Element[]} */ cells) => cells.slice(0, 2).flatMap(cell => {
+    const range = document.createRange();
+    range.selectNodeContents(document.createTreeWalker(cell, NodeFilter.SHOW_TEXT).nextNode());
+    return [...range.getClientRects()].map(box => box.top);
+  }));
+  check(lines.length === 2 && lines[0] === lines[1], `a role stays in one line with its term: ${lines}`);
+  await close(page, 'nodes-phone');
+}
+
 /** @param {Harness} harness */
 export async function readLayouts(harness) {
+  await readOnPhone(harness);
   await followLogRows(harness);
   await readPreloaded(harness);
   await readHint(harness);
