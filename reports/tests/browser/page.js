@@ -464,8 +464,10 @@ async function readCampaign() {
   check(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'campaign: the page fits a phone');
   await judgePage(page, 'campaign');
   const cause = await page.textContent('.cause');
+  await page.click('#theme');
   await page.click('text=Open the report');
   await page.waitForSelector('#viewer:not([hidden])');
+  check(await page.getAttribute('html', 'data-theme') === 'dark', 'campaign: it shares its theme with the reports');
   await page.setViewportSize({ width: 1440, height: 800 });
   check((await page.locator('#stage').boundingBox()).y <= 100, 'campaign: the headers and controls of its report take an eighth of the screen');
   check(await page.textContent('#verdict #cause') === cause, 'campaign: its report has the same cause');

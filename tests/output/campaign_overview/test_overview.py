@@ -67,6 +67,16 @@ def test_the_page_leads_to_each_report_after_a_move(sim):
         assert [path.parent.name for path in reports(sim.work / name / "index.html")] == [name] * len(signatures(result))
 
 
+def test_the_page_says_why_a_row_has_no_link(sim):
+    counts = signatures(sim.json(f"{CAMPAIGN} --no-shrink", 1))
+    assert page(sim).count("There is no report, because the run was not shrunk.") == len(counts)
+    path = sim.work / "raftsim-out/campaign.summary"
+    record = json.loads(path.read_text())
+    record["signatures"][0]["report"] = "deleted.html"
+    path.write_text(json.dumps(record))
+    assert "The report deleted.html is missing." in page(sim)
+
+
 def test_the_page_and_the_report_have_the_cause_of_the_terminal(sim):
     cause = re.search("(?m)^  (.*cause: .*)", sim.run("run --node hosted:R01 --nodes 3 --check leader-completeness -j 1", 1).out)[1]
     assert cause in html.unescape(page(sim))
@@ -89,7 +99,7 @@ def test_known_and_old_findings_are_not_shown_as_failures(sim):
     (sim.work / "known.txt").write_text("".join(f"{name} | <script>\n" for name in counts))
     assert not sim.json(f"{CAMPAIGN} --known known.txt", None).findings  # It is inconclusive if hardly a seed passes.
     text = page(sim)
-    assert sum(rows(text, "known").values()) == counts.total() and "<script>" not in text and not rows(text, "failed")
+    assert sum(rows(text, "known").values()) == counts.total() and "&#60;script&#62;" in text and text.count("<script>") == 1 and not rows(text, "failed")
     sim.run(f"{CAMPAIGN} --base hosted:P01", None)  # The job is inconclusive if no seed passes.
     text = page(sim)
     assert counts.keys() <= rows(text, "old").keys() and not rows(text, "failed")

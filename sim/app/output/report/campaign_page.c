@@ -56,17 +56,30 @@ static void write_count(FILE *out, struct json_object *row, uint64_t runs) {
     fputs("</div>\n", out);
 }
 
-static void write_example(FILE *out, const struct campaign_page *page, struct json_object *row) {
+/* A row without a command, such as that of a known finding, has no example. */
+static void write_report_link(FILE *out, const struct campaign_page *page,
+                              struct json_object *row) {
     char link[PATH_MAX];
-    write_text(out, "<h3>", json_member(row, "signature"), "</h3>\n");
-    write_text(out, "<p>", json_member(row, "message"), "</p>\n");
-    write_text(out, "<p class=\"cause\">" CAUSE_LABEL, json_member(row, "cause"), "</p>\n");
-    fputs("<div class=\"more\">", out);
     if (find_report(page, row, link)) {
         fputs("<a href=\"", out);
         page_add_link(out, link);
         fputs("\">Open the report</a>\n", out);
+    } else if (json_member_text(row, "report") != nullptr) {
+        write_text(out, "<p class=\"absent\">The report ", json_member(row, "report"),
+                   " is missing.</p>\n");
+    } else if (json_member_text(row, "again") != nullptr) {
+        fputs("<p class=\"absent\">There is no report, because the run was not shrunk. "
+              "<code>raftsim report</code> writes one from its saved run.</p>\n",
+              out);
     }
+}
+
+static void write_example(FILE *out, const struct campaign_page *page, struct json_object *row) {
+    write_text(out, "<h3>", json_member(row, "signature"), "</h3>\n");
+    write_text(out, "<p>", json_member(row, "message"), "</p>\n");
+    write_text(out, "<p class=\"cause\">" CAUSE_LABEL, json_member(row, "cause"), "</p>\n");
+    fputs("<div class=\"more\">", out);
+    write_report_link(out, page, row);
     write_text(out, "<details><summary>Reproduce</summary><pre>", json_member(row, "again"),
                "</pre></details>\n");
     write_text(out, "<details><summary>Scenario</summary><pre>", json_member(row, "scenario"),
