@@ -15,6 +15,7 @@ struct report_about {
     const char *replay;       /* The command that runs it again. */
     const char *directory;    /* The working directory of that command. */
     const char *scenario;     /* The text of the scenario. */
+    bool is_of_finding;       /* The command that has found the failure writes the page. */
     bool has_failed;
     char outcome[64];      /* "violation commit-quorum", "held", "stalled progress", ... */
     char text[1536];       /* The message of the finding. */

@@ -185,6 +185,7 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     write_violation(w, &a->violation);
     write_machines(w, a->machines);
     write_store_crashes(w, a->machines);
+    if (a->is_of_finding) json_put_bool(w, "isOfFinding", true);
     json_put_uint(w, "crashedNode", a->crashed_node);
     json_put_bool(w, "failed", a->has_failed);
     json_put_uint(w, "step", a->step);

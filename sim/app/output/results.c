@@ -25,7 +25,8 @@ static void write_report(struct finding *f, const struct shrink_input *run, cons
     char path[PATH_MAX];
     struct html_report report = {.run = {.run = *run, .program = f->options->program, .file = file},
                                  .shrunk = f->shrunk,
-                                 .shrunk_file = f->scenario};
+                                 .shrunk_file = f->scenario,
+                                 .is_of_finding = true};
     path_beside(file, ".html", path, sizeof path);
     if (!interrupt_signal && html_report_save(&report, path)) finding_set(&f->report, path);
 }

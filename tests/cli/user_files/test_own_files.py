@@ -190,7 +190,7 @@ def test_an_old_finding_of_the_base_deletes_no_file(sim):
 def test_a_page_is_not_replaced_by_one_with_fewer_runs(sim):
     finding = sim.json(FINDS, 1).finding
     page = Path(finding["report"]).read_text()
-    refuses(sim, f"report {finding['scenario']} -o {finding['report']}", "it has more runs")
+    refuses(sim, f"report {finding['scenario']} -o {finding['report']}", "it is the report of a finding")
     other = sim.run(f"report {finding['scenario']}").out.strip()
     assert 0 < count_runs(other) < count_runs(finding["report"])
     for site in ("raftsim-out", "site", "site"):
@@ -198,6 +198,16 @@ def test_a_page_is_not_replaced_by_one_with_fewer_runs(sim):
         assert Path(site, Path(finding["report"]).name).read_text() == page
     sim.run(f"report {finding['artefact']} -o {other}")
     assert count_runs(other) == count_runs(finding["report"])
+    refuses(sim, f"report {finding['scenario']} -o {other}", "it has more runs")
+
+
+def test_the_page_of_a_finding_is_not_replaced_from_its_saved_run(sim):
+    finding = sim.json(FINDS, 1).finding
+    page = Path(finding["report"]).read_text()
+    refuses(sim, f"report {finding['artefact']} -o {finding['report']}", "it is the report of a finding")
+    result = sim.run(f"report {finding['artefact']}")
+    assert result.out == f"{finding['artefact']}.html\n" and f"{finding['report']} was not replaced" in result.err
+    assert Path(finding["report"]).read_text() == page
 
 
 def test_a_gallery_keeps_a_page_with_more_runs(sim):

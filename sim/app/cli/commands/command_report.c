@@ -7,6 +7,7 @@
 #include "app/output/report/campaign_record.h"
 #include "app/output/report/report_formats.h"
 #include "app/output/report/report_gallery.h"
+#include "app/output/report/report_html.h"
 #include "base/common/encoding/json_reader.h"
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
@@ -130,16 +131,15 @@ static enum exit_code report_file(const struct options *o, const struct run_file
     }
     interrupt_catch();
     bool is_written = format->write(&run, path);
-    /* The page beside the scenario of a finding also has its original run. */
     if (run.has_kept_page && o->output == nullptr && !interrupt_signal) {
+        output_remark("note: %s was not replaced, because %s", path, html_report_why_kept(path));
         snprintf(path, sizeof path, "%s%s", o->file, format->ending);
         if (!probe(format, path)) return EXIT_USAGE;
         is_written = format->write(&run, path);
     }
     if (run.has_kept_page)
-        output_remark("--output: cannot replace %s: it has more runs than the new report; delete "
-                      "it, or choose another name",
-                      path);
+        output_remark("--output: cannot replace %s: %s; delete it, or choose another name", path,
+                      html_report_why_kept(path));
     else if (is_written && !store_is_stream(path)) printf("%s\n", path);
     if (interrupt_signal) return EXIT_INTERRUPTED;
     return run.has_kept_page ? EXIT_USAGE : is_written ? EXIT_PASSED : EXIT_INTERNAL;

@@ -167,7 +167,7 @@ static struct page_link link_to(const struct site *site, size_t i) {
 }
 
 static void note_kept_page(const char *path) {
-    output_remark("note: %s was not replaced, because it has more runs than the new report", path);
+    output_remark("note: %s was not replaced, because %s", path, html_report_why_kept(path));
 }
 
 static bool copy_page(const char *from, const char *path) {
@@ -188,8 +188,7 @@ static bool write_entry(struct site *site, size_t i) {
                                .gallery = {site->input->index, "All scenarios"},
                                .previous = link_to(site, i - 1),
                                .next = link_to(site, i + 1)};
-    struct html_report report = {
-        .place = &place, .picture = site->picture, .keeps_fuller_page = true};
+    struct html_report report = {.place = &place, .picture = site->picture};
     snprintf(path, sizeof path, "%s/%s", site->input->output, entry->path);
     if (!store_make_directories(path))
         return output_fail("cannot create the directory of %s: %s", path, strerror(errno));

@@ -146,11 +146,21 @@ bool html_report_has_shrunk_run(const char *path) {
     return store_count(path, "{\"role\":\"shrunk\"") > 0;
 }
 
+static bool is_finding_page(const char *path) {
+    return store_count(path, "\"isOfFinding\":true") > 0;
+}
+
+const char *html_report_why_kept(const char *path) {
+    return is_finding_page(path) ? "it is the report of a finding"
+                                 : "it has more runs than the new report";
+}
+
 static bool save_page(struct html_report *r, const char *path, const struct page_run *runs,
                       size_t count) {
     struct store store;
     struct store_error error;
-    r->run.has_kept_page = r->keeps_fuller_page && html_report_count_runs(path) > count;
+    r->run.has_kept_page =
+        !r->is_of_finding && (is_finding_page(path) || html_report_count_runs(path) > count);
     if (r->run.has_kept_page) return true;
     FILE *out = store_open(&store, path, STORE_REPORT, &error);
     bool is_saved =
@@ -247,6 +257,7 @@ bool html_report_save(struct html_report *r, const char *path) {
     if (record_view(&r->run, r->picture, original)) {
         set_replay(r->run.program, r->run.file, original);
         add_options(r, original);
+        original->about.is_of_finding = r->is_of_finding;
         copy_search(r->shrunk.failure, &original->about);
         add_run(runs, &count, PAGE_ORIGINAL, original);
         const struct scenario *shortest = is_shrunk ? &scenario : r->run.run.scenario;
@@ -290,7 +301,10 @@ static const char *find_shrunk(const char *file, const struct shrink_result *r, 
 
 bool report_html(struct report_run *run, const char *path) {
     struct shrink_result result = {0};
-    struct html_report report = {.run = *run, .keeps_fuller_page = true};
+    struct html_report report = {.run = *run};
+    /* A campaign searches further seeds for the harm, so the saved run alone cannot repeat its page. */
+    run->has_kept_page = is_finding_page(path);
+    if (run->has_kept_page) return true;
     if (!shrink_run(run, &result)) return false;
     char shrunk_file[PATH_MAX];
     report.shrunk = result;

@@ -13,8 +13,9 @@ struct html_report {
     const char *shrunk_file;        /* The file that holds it; nullptr: none does. */
     const struct page_place *place; /* In a gallery; nullptr: the page stands alone. */
     struct picture *picture;        /* In shared memory: gets the first events; or nullptr. */
-    bool keeps_fuller_page;         /* A page with more runs stays, and run.has_kept_page is set. */
-    char outcome[64];               /* Set by html_report_save(): the check that has fired. */
+    /* Its page replaces any earlier one. Otherwise that of a finding, or one with more runs, stays, and run.has_kept_page is set. */
+    bool is_of_finding;
+    char outcome[64]; /* Set by html_report_save(): the check that has fired. */
 };
 
 /* Returns false, after printing why, if the run cannot be replayed or the file not be written. Without a
@@ -24,6 +25,8 @@ struct html_report {
 /* These look at a saved page. A missing file has no runs. */
 size_t html_report_count_runs(const char *path);
 bool html_report_has_shrunk_run(const char *path);
+/* Returns a clause for a page that has set `has_kept_page`. */
+const char *html_report_why_kept(const char *path);
 
 /* The format of `raftsim report`. */
 bool report_html(struct report_run *run, const char *path);

@@ -17,7 +17,7 @@ struct report_run {
     bool is_lenient;         /* Statements that are impossible in the current state are skipped. */
     bool may_shrink;         /* An HTML report also shows the shrunk failure. */
     bool
-        has_kept_page; /* Set if nothing was written, because the HTML report at the path has more runs. */
+        has_kept_page; /* Set if nothing was written, because the HTML report at the path shows more. */
     /* Shared with the child that replays the run. An observer finds a scenario's current
      * statement in `play.statement`. It is valid only within report_run_replay(). */
     struct job_result *result;
