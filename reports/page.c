@@ -68,10 +68,14 @@ static void write_evidence(FILE *out, const struct violation *v) {
     if (v->evidence_count == 0) return;
     fputs("<p>Why the run failed:<ol>", out);
     for (uint32_t i = 0; i < v->evidence_count; i++) {
-        char line[EVIDENCE_TEXT_SIZE + 32];
+        char line[EVIDENCE_TEXT_SIZE + EVIDENCE_LABEL_SIZE];
         struct text t = text_begin(line, sizeof line);
         evidence_add_line(&t, &v->evidence[i]);
         fputs("<li>", out);
+        page_add_html(out, line);
+        t = text_begin(line, sizeof line);
+        evidence_add_packet(&t, &v->evidence[i]);
+        if (t.length > 0) fputs("<br>", out);
         page_add_html(out, line);
     }
     fputs("</ol>\n", out);
@@ -116,6 +120,19 @@ static void put_text(struct json_writer *w, const char *key, const char *text) {
     json_put_string(w, key, text != nullptr ? text : "");
 }
 
+/* For each item, the members that the viewer needs beyond those of --format json. */
+static void write_evidence_details(struct json_writer *w, const struct violation *v) {
+    json_begin_array(w, "evidenceDetails");
+    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
+        json_begin_object(w, nullptr);
+        json_put_bool(w, "isAside", e->is_aside);
+        json_put_uint(w, "receivedStep", e->packet.source != 0 ? e->packet.delivered_step : 0);
+        json_put_uint(w, "restarted", e->packet.restarted);
+        json_close(w);
+    }
+    json_close(w);
+}
+
 static void write_violation(struct json_writer *w, const struct violation *v) {
     put_text(w, "section", v->is_found ? check_table[v->check].section : nullptr);
     put_text(w, "holds", v->is_found ? check_table[v->check].holds : nullptr);
@@ -128,6 +145,7 @@ static void write_violation(struct json_writer *w, const struct violation *v) {
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
         if (!e->is_detail) shown.evidence[shown.evidence_count++] = *e;
     violation_put_evidence(w, "evidence", &shown);
+    write_evidence_details(w, &shown);
     json_put_uint(w, "step", v->step);
     json_put_uint(w, "harmStep", v->harm.kind != HARM_NONE ? v->harm.step : 0);
     put_text(w, "harm", violation_harm_line(v).text);

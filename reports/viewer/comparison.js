@@ -113,7 +113,7 @@ function failureDifference(all, involved, asked) {
  * @param {Run} run @param {Citation[]} citations @param {LogView[]} now @returns {LogView[]}
  */
 function earlierViews(run, citations, now, index = Infinity) {
-  const cited = citations.filter(({ node, row }) => run.nodes.includes(node) && row > 0 && row <= now[0].row);
+  const involved = involvedNodes(run), cited = citations.filter(({ node, row }) => involved.includes(node) && row > 0 && row <= now[0].row);
   const past = cited.flatMap(({ node, row }) => [logViewOf(run, node, row - 1), logViewOf(run, node, row)]).reverse();
   /** @param {LogView} then @param {LogView} other @param {number} at */
   const differs = (then, other, at) => !isSameEntry(then.entries.get(at), other.entries.get(at));

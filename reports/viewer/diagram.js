@@ -447,7 +447,7 @@ class Diagram {
     if (this.height >= 12) {
       if (run.hasClients && node > 0) this.drawClient(row, node, y);
       if (node > 0 && !run.isLost(row)) this.lanes.isFolded(node) ? this.drawName(row, node, y) : this.drawEvent(row, node, y);
-      if (row === 0 || run.step[row] !== run.step[row - 1] || row === this.selected) {
+      if (row === 0 || run.step[row] !== run.step[row - 1] || row === this.selected || this.marks.get(row)?.isCited) {
         pen.font = `11px ${MONO}`;
         pen.fillStyle = row === this.selected ? ink.accent : ink.quiet;
         pen.textAlign = 'right';

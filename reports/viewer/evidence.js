@@ -5,20 +5,32 @@
 
 /**
  * `row` is -1 if the page does not have the step. `trigger` is the row of the event that the step works on (triggers.h), and
- * `messages` are the packets that were delivered in either row. `texts` are the items of the evidence that cite the row.
+ * `messages` are the packets that were delivered in either row, or that an item names. `texts` are the items that cite the row.
  * @typedef {{ number: number, step: number, node: number, texts: string[], row: number, trigger: number, messages: number[] }} Citation
+ * No rule has cited an item that is aside, such as a fault. Its packet arrived in `receivedStep`, after the node `restarted` had done so.
+ * @typedef {{ step: number, node: number, text: string, isAside?: boolean, receivedStep?: number, restarted?: number }} Item
  */
 
-// Faults and restarts do not count as steps, so they share their number with the step before them. The verb that follows the
-// node's name distinguishes them. A crash within a step is drawn in the row of that step.
+// Faults and restarts do not count as steps, so they share their number with the step before them. Their words (fault_history.c)
+// distinguish them. A crash within a step is drawn in the row of that step, and a duplication has no row.
 /** @type {[RegExp, RegExp][]} */
-const UNCOUNTED = [[/^n\d+ (crashed|stopped|lost power|was killed|went down)/, /^(crash|stop|interrupt) (?!\S+ before )/],
+const UNCOUNTED = [[/^n\d+ (crashed|stopped|lost power|was killed|went down|was shut down)/, /^(crash|stop|interrupt) (?!\S+ before )/],
   [/^n\d+ (restarted|recovered|started(?! an? ))/, /^(restart|upgrade|start|join) /],
-  [/^(a partition|the links from) /, /^(partition|isolate|cut) /], [/^all links were healed/, /^(heal|end faults)/]];
+  [/^(a partition|the links from) /, /^(partition|isolate|cut) /], [/^(all links were|the link between .* was) healed/, /^(heal|end faults)/],
+  [/^(a packet from n\d+ to n\d+ was|\d+ packets were) lost/, /^drop n/], [/^all packets in flight were lost/, /^drop all/],
+  [/^a packet from n\d+ to n\d+ was duplicated/, /^duplicate /], [/^the (wall )?clock of /, /^clock /], [/^n\d+ was paused/, /^pause /],
+  [/^the disk of n\d+ hung/, /^sync \S+ hang/], [/^the disk of n\d+ was corrupted/, /^corrupt /], [/^n\d+ lost its whole disk/, /^wipe /],
+  [/^a start of n\d+ was interrupted/, /^interrupt /], [/^a write of n\d+ failed/, /^disk \S+ fail/], [/^n\d+ changed to its other build/, /^upgrade /],
+  [/^a connection of .* was silenced/, /^silence /], [/^the connection of .* was reset/, /^disconnect /], [/^all machines were suspended/, /^suspend /]];
+
+const BEFORE_FIRST_STEP = /^before step 1, /, LATE_PACKET = /^n\d+ received a late packet/;
+
+/** @param {string} text */
+const uncountedAction = text => UNCOUNTED.find(([words]) => words.test(text))?.[1];
 
 /** @param {Run} run @param {{ step: number, node: number, text: string }} item */
 function citedRow(run, { step, node, text }) {
-  const own = node ? run.rowsAt(step, node) : [], action = UNCOUNTED.find(([verb]) => verb.test(text))?.[1], first = lastUpTo(run.step, step - 1) + 1;
+  const own = node ? run.rowsAt(step, node) : [], action = uncountedAction(text), first = lastUpTo(run.step, step - 1) + 1;
   // A fault of the network is cited without a node, although its row may have one.
   const rows = !node ? Array.from({ length: lastUpTo(run.step, step) + 1 - first }, (_, i) => first + i) : own;
   return rows.filter(row => action?.test(run.action.get(row))).pop() ?? own[0] ?? (run.step[first] === step ? first : -1);
@@ -30,18 +42,29 @@ const isStall = run => run.about.check === 'progress';
 /** The header and the button "Failure" name this row. The run of an early warning continues past it to its harm. @param {Run} run */
 const failureRow = run => run.about.violation.harmStep ? Math.max(0, citedRow(run, { step: run.about.violation.step, node: 0, text: '' })) : run.lastRow;
 
+/** The other items are facts of the state. @param {Item} item */
+const hasPlace = item => item.step > 0 || BEFORE_FIRST_STEP.test(item.text);
+
+/** Returns the packet that was delivered in the step, or -1. @param {Run} run @param {number} step */
+function receivedIn(run, step) {
+  for (let row = lastUpTo(run.step, step - 1) + 1; run.step[row] === step; row++) if (run.kind[row] === ARRIVED) return run.message[row];
+  return -1;
+}
+
 /**
  * Returns the evidence that has a step, in time order. A panic, a breach of contract and a failure without such evidence also
  * cite the last event. If the run continues past an early warning, that step and its harm follow.
  * @param {Run} run @returns {Citation[]}
  */
 function citationsOf(run) {
-  /** @type {{ step: number, node: number, text: string }[]} */
-  const evidence = run.about.violation.evidence;
+  /** @type {Item[]} */
+  const evidence = run.about.violation.evidence.filter(hasPlace)
+    .map((/** @type {Item} */ item) => ({ ...item, step: item.step ?? 0, text: item.text.replace(BEFORE_FIRST_STEP, '') }));
   const { step: wrongStep, harmStep, harm } = run.about.violation;
+  /** @type {Item[]} */
   const sequel = harmStep ? [{ step: wrongStep, node: 0, text: `The rule is broken: ${run.about.text}` }, { step: harmStep, node: 0, text: harm.replace(/ at step \d+/, '') }] : [];
-  const items = [...evidence, ...sequel].filter(item => item.step > 0).map(item => ({ ...item, row: citedRow(run, item) }));
-  const lacksEnd = items.length === 0 || (['panic', 'contract'].includes(run.about.check) && items.every(item => item.step < run.step[run.lastRow]));
+  const items = [...evidence, ...sequel].map(item => ({ ...item, row: citedRow(run, item) })), ofRule = items.filter(item => !item.isAside);
+  const lacksEnd = ofRule.length === 0 || (['panic', 'contract'].includes(run.about.check) && ofRule.every(item => item.step < run.step[run.lastRow]));
   if (lacksEnd && run.isBad && !isStall(run) && !run.about.check.startsWith('machine-')) {
     let row = run.lastRow;
     while (row > 0 && run.isLost(row)) row--;
@@ -50,13 +73,14 @@ function citationsOf(run) {
   }
   /** @type {Citation[]} */
   const citations = [];
-  for (const { step, node, row, text } of items.sort((a, b) => a.step - b.step || a.row - b.row)) {
+  for (const { step, node, row, text, isAside, receivedStep } of items.sort((a, b) => a.step - b.step || a.row - b.row)) {
     const last = citations.at(-1);
     if (last?.step !== step || last.row !== row) citations.push({ number: citations.length + 1, step, node, row, texts: [], trigger: run.trigger(row), messages: [] });
     const citation = citations[citations.length - 1];
     citation.texts.push(text);
-    if (row >= 0 && (!node || run.node[row] === node))
-      citation.messages = [...new Set([citation.trigger, row])].map(at => run.message[at]).filter(message => message >= 0);
+    const isHandled = row >= 0 && (!node || run.node[row] === node) && (isAside ? LATE_PACKET.test(text) : !uncountedAction(text));
+    const messages = [receivedStep ? receivedIn(run, receivedStep) : -1, ...isHandled ? [run.message[citation.trigger], run.message[row]] : []];
+    citation.messages = [...new Set([...citation.messages, ...messages])].filter(message => message >= 0);
   }
   return citations;
 }
@@ -76,20 +100,21 @@ function highlightedMessages(run, { messages }) {
 }
 
 /**
- * Returns the nodes that the failure names, in its message or its evidence.
+ * Returns the nodes that the failure names, in its message or in the evidence of its rule.
  * @param {Run} run @returns {number[]}
  */
 function involvedNodes(run) {
   const { violation, crashedNode } = run.about;
-  const cited = violation.evidence.map((/** @type {{ node: number }} */ item) => item.node);
+  const cited = violation.evidence.map((/** @type {Item} */ item) => !item.isAside && item.node);
   return [...new Set([...violation.nodes, crashedNode, ...cited])].filter(node => run.nodes.includes(node));
 }
 
 /** @param {Run} run @param {Citation} citation @param {number} message */
 function packetLine(run, citation, message) {
   const m = run.messages, sent = m.origin[message], end = m.end[message];
+  const restarted = run.about.violation.evidence.find((/** @type {Item} */ item) => item.receivedStep === run.step[end])?.restarted;
   return make('p', { class: 'packet' }, `packet from n${m.source[message]}: `, make('code', {}, m.text.get(message)), m.isCopy[message] === 1 && ' (a duplicate)',
-    ', sent in ', stepLink(run, sent), end !== citation.row && [', received in ', stepLink(run, end)]);
+    ', sent in ', stepLink(run, sent), restarted > 0 && `, before n${restarted} restarted`, end !== citation.row && [', received in ', stepLink(run, end)]);
 }
 
 /** @param {Run} run @param {Citation[]} citations */
@@ -97,14 +122,16 @@ function evidenceCard(run, citations) {
   const listed = new Set();
   const items = citations.map(citation => {
     const { number, step, row, texts } = citation;
-    // The evidence of a stall quotes the labels itself, and the age of a repeated packet says nothing.
-    const messages = isStall(run) && run.message[row] >= 0 ? [] : citation.messages.filter(message => !listed.has(message));
+    // The evidence of a stall or a late packet quotes the labels itself, and the age of a repeated packet says nothing.
+    const isQuoted = (isStall(run) && run.message[row] >= 0) || texts.every(text => LATE_PACKET.test(text));
+    const messages = isQuoted ? [] : citation.messages.filter(message => !listed.has(message));
+    const place = step > 0 ? `step ${step}` : 'before step 1';
     for (const message of messages) listed.add(message);
-    return make('li', {}, make('b', { class: 'badge' }, number), make('p', {}, row >= 0 ? stepLink(run, row) : `step ${step}`, ': ', texts[0]),
+    return make('li', {}, make('b', { class: 'badge' }, number), make('p', {}, row >= 0 ? jump(row, place) : place, ': ', texts[0]),
       texts.slice(1).map(text => make('p', {}, text)), messages.map(message => packetLine(run, citation, message)));
   });
-  const facts = run.about.violation.evidence.filter((/** @type {{ step: number }} */ item) => !item.step)
-    .map((/** @type {{ text: string }} */ item) => make('li', {}, item.text));
+  const facts = run.about.violation.evidence.filter((/** @type {Item} */ item) => !hasPlace(item))
+    .map((/** @type {Item} */ item) => make('li', {}, item.text));
   const { harm, harmStep } = run.about.violation;
   if (harm && !harmStep) facts.push(make('li', {}, harm));
   return items.length + facts.length > 0 &&

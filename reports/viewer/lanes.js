@@ -8,7 +8,7 @@ const TEXT_MIN = 190, TEXT_USUAL = 420, TEXT_AMPLE = 520; // The text gets half 
 const STEP_DIGIT = 7; // The width of a digit in the column of steps.
 
 /**
- * Returns all nodes, the most important first: those that the failure names, those of its cited events and packets, the leaders
+ * Returns all nodes, the most important first: those that the failure names, those of its cited packets and faults, the leaders
  * from the last to the first, and then the busiest.
  * @param {Run} run @param {Citation[]} citations @returns {number[]}
  */
@@ -18,7 +18,8 @@ function rankedNodes(run, citations) {
   const ledUntil = run.nodes.map(node => run.lastLedRow(node));
   const others = [...run.nodes].sort((a, b) => ledUntil[b - 1] - ledUntil[a - 1] || run.rowsOf[b].length - run.rowsOf[a].length);
   const named = run.isBad ? run.about.violation.nodes : [];
-  const ranked = [...named, ...cited.map(({ row }) => run.node[row]), ...involvedNodes(run), ...senders, ...others];
+  const involved = involvedNodes(run), actors = cited.map(({ row }) => run.node[row]);
+  const ranked = [...named, ...actors.filter(node => involved.includes(node)), ...involved, ...senders, ...actors, ...others];
   return [...new Set(ranked)].filter(node => run.nodes.includes(node));
 }
 

@@ -51,13 +51,16 @@ function templateWith({ root, work }, name, from, to) {
  * Each item of the evidence is in the list and in the diagram, with the same number.
  * @param {Harness} harness @param {Awaited<ReturnType<typeof firstScreen>>} screen @param {string} name
  */
-async function checkEvidence({ check }, { page, rowOf, cited }, name) {
+async function checkEvidence({ check }, { page, texts, cited }, name) {
   const list = (await visibleText(page, '#evidence')).replace(/\s+/g, ' ');
-  const steps = [...new Set(cited.map(({ step }) => Number(step)))];
-  check(steps.length >= 2 && steps.every((step, i) => list.includes(`${i + 1} step ${step}: `)) && cited.every(({ text }) => list.includes(text)),
+  const steps = (await page.locator('#evidence ol li').allInnerTexts()).map((/** @type {string} */ item) => Number(/step (\d+): /.exec(item)[1]));
+  check(steps.length >= 2 && [...new Set(steps)].join() === [...new Set(cited.map(({ step }) => step))].join() && cited.every(({ text }) => list.includes(text)),
     `${name} lists its evidence: ${list}`);
-  const marked = steps.map(step => rowOf(step).find(({ text, colour }) => colour === ON_MARK && /^\d+$/.test(text))?.text);
-  check(marked.every((number, i) => number === String(i + 1)), `${name} marks each cited step on the first screen: ${marked.join(' ')}`);
+  const unmarked = steps.filter((/** @type {number} */ step, /** @type {number} */ i) => {
+    const badge = texts.find(({ text, colour }) => text === String(i + 1) && colour === ON_MARK);
+    return !texts.some(other => other !== badge && other.text === String(step) && other.y === badge?.y);
+  });
+  check(unmarked.length === 0, `${name} marks each cited step on the first screen ${unmarked.join(' ')}`);
   await page.locator('#evidence .jump').first().click();
   check(await selectedStep(page) === steps[0], `${name} links to its first step`);
 }
@@ -113,6 +116,26 @@ async function readHeldPacket(harness) {
   const sent = await page.locator('#sent').innerText();
   harness.check(sent.includes(`held until step ${await selectedStep(page) + 1}`), `and that step lists it: ${sent}`);
   await harness.close(page, 'held-packet');
+}
+
+// Several faults share each step number here, and n1 finally counts a late reply from before its restart.
+const FAULTS = 'set disk manual\ncut n3 -> n2\ntimeout n1\nsync n1\ndeliver n1 -> n2 vote\nsync n2\ndeliver n2 -> n1 vote-reply\n' +
+  'deliver n1 -> n3 append\nsync n3\ndeliver n1 -> n3 vote\ndrop n1 -> n2 append\ncut n2 -> n3\ntransfer n1 -> n2\nheal\ncrash n1\nrestart n1\n' +
+  'timeout n1\nsync n1\ndeliver n1 -> n2 vote\nsync n2\ndeliver n2 -> n1 vote-reply\ndeliver n3 -> n1 append-reply\n';
+
+/** @param {Harness} harness */
+async function readFaults(harness) {
+  const { check } = harness, file = writeScenario(harness, 'faults', FAULTS), printed = printedEvidence(harness, file, '--node', 'mutant:R09');
+  const { page, texts } = await firstScreen(harness, harness.report(file, '--node', 'mutant:R09'), { width: 1400, height: 1200 });
+  const items = await page.locator('#evidence ol li').allInnerTexts(), numberOf = (/** @type {string} */ text) => 1 + items.findIndex((/** @type {string} */ item) => item.includes(text));
+  const missing = printed.filter(({ text, packet }) => numberOf(text) === 0 || (packet && numberOf(/sent in [^:]*/.exec(packet)[0]) === 0));
+  check(printed.length > 8 && missing.length === 0, `the report has the evidence of the terminal ${JSON.stringify(missing)}`);
+  for (const [words, action] of [['from n3 to n2 were cut', 'cut'], ['late packet', 'deliver'], ['was lost', 'drop'], ['from n2 to n3 were cut', 'cut'],
+    ['to transfer', 'transfer'], ['were healed', 'heal'], ['crashed', 'crash']]) {
+    const badge = texts.find(({ text, colour }) => text === String(numberOf(words)) && colour === ON_MARK);
+    check(texts.some(({ text, y }) => text === action && y === badge?.y), `"${words}" marks its own row, which is not folded`);
+  }
+  await harness.close(page, 'cited-faults');
 }
 
 // The second append waits in the inbox of n2 during a sync, and n2 panics over it after another one.
@@ -287,8 +310,8 @@ async function readPanickedServer(harness) {
 /** @param {Harness} harness */
 export async function readHostedFailures(harness) {
   for (const observed of ['calls', 'role', 'log', 'all']) await readStaleCommit(harness, observed);
-  for (const read of [readStaleRead, readHeldPacket, readPanic, readProbePanic, readForgottenVote, readDeletedEntry, readNotes, readSyncs, readEarlierViolation,
-    readHarm, readStall, readLoggedStall])
+  for (const read of [readStaleRead, readHeldPacket, readFaults, readPanic, readProbePanic, readForgottenVote, readDeletedEntry, readNotes, readSyncs,
+    readEarlierViolation, readHarm, readStall, readLoggedStall])
     await read(harness);
   await readIntervals(harness);
   if (process.arch === 'x64') for (const read of [readDeposedServer, readPanickedServer]) await read(harness);

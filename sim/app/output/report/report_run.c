@@ -11,6 +11,7 @@
 #include "app/output/scenario_report.h"
 #include "base/os/os_error.h"
 #include "base/os/shared_memory.h"
+#include "check/describe/run_history.h"
 #include "search/triage/scenario_harm.h"
 
 /* A cluster in its liveness phase always waits for something, but that explains only a stall. */
@@ -65,31 +66,31 @@ static void describe_end(const struct job *job, const struct job_result *result,
     else describe_choices(result, about);
 }
 
-/* The rules of a store cite only operations, so its report also gets the faults and leaders. */
-struct fault_observer {
+/* It adds the same packets and faults to the evidence as the terminal has. */
+struct evidence_observer {
     struct observer observer; /* First: the observer is this. */
     struct report_run *run;
-    struct fault_history history;
+    struct run_history history;
 };
 
-static void observe_faults(struct observer *self, const struct cluster *c,
-                           const struct performed *p) {
-    fault_history_add(&((struct fault_observer *)self)->history, c, p);
+static void observe_evidence(struct observer *self, const struct cluster *c,
+                             const struct performed *p) {
+    run_history_add(&((struct evidence_observer *)self)->history, c, p);
 }
 
-static void cite_faults(struct observer *self, const struct cluster *c,
-                        const struct run_result *result) {
-    const struct fault_observer *o = (struct fault_observer *)self;
+static void cite_evidence(struct observer *self, const struct cluster *c,
+                          const struct run_result *result) {
+    const struct evidence_observer *o = (struct evidence_observer *)self;
     if (result->violation.is_found)
-        fault_history_cite(&o->history, c, &o->run->result->outcome.result.violation);
+        run_history_cite(&o->history, c, &o->run->result->outcome.result.violation);
 }
 
 bool report_run_replay(struct report_run *r, struct observer *observer,
                        struct report_about *about) {
     struct job job = shrink_input_job(&r->run);
-    struct fault_observer faults = {{observe_faults, observer}, .run = r};
-    job.conclude = node_takes_commands(job.impl) ? nullptr : cite_faults;
-    job.observer = job.conclude != nullptr ? &faults.observer : observer;
+    struct evidence_observer evidence = {{observe_evidence, observer}, .run = r};
+    job.conclude = cite_evidence;
+    job.observer = &evidence.observer;
     job.machines = about->machines;
     /* If a crash is expected, the expectations are skipped, so that the report shows that crash. */
     if (job.scenario != nullptr && !r->is_lenient &&
