@@ -34,9 +34,19 @@ function idsOf(set) {
   return ids;
 }
 
+// An entry that the statement `start` does not name has this client, and its term and index as its number (scenario_play.c).
+const PRELOADED_CLIENT = 65535, PRELOADED_INDEXES = 2 ** 24, PRELOADED_NAME = /\bc65535\.(\d+)/g;
+
+// The name of a command for which the scenario has none. A preloaded one is written as in `start`.
+/** @param {number} client @param {number} number */
+function commandName(client, number) {
+  return client === PRELOADED_CLIENT ? `${Math.floor(number / PRELOADED_INDEXES)}/${number % PRELOADED_INDEXES}` : `c${client}.${number}`;
+}
+
 class Run {
   constructor(about, columns) {
     this.about = about;
+    about.violation.evidence.forEach((item, i) => Object.assign(item, about.violation.evidenceDetails[i]));
     /** @type {number} The columns count entries from 1, and the nodes from 1 + origin. */
     this.origin = about.indexOrigin ?? 0;
     const phrases = readPhrases(columns);
@@ -78,8 +88,10 @@ class Run {
   readMessages(columns, phrases) {
     const ids = columns.changes('message_id'), links = columns.numbers('message_link');
     const count = ids.length, rows = columns.changes('message_row');
-    // The row in which the node sent the packet. A copy appears later, when the network doubles it.
-    const origin = rows.slice();
+    // The row in which the node sent the packet, as the evidence counts it. It enters the network later if it waits for a write, or
+    // if it is a copy.
+    const held = columns.numbers('message_held');
+    const origin = rows.map((row, i) => held[i] > 0 ? this.rowsAt(this.step[row] - held[i], links[i] >> 7)[0] ?? row : row);
     this.messages = {
       count,
       row: rows,
@@ -175,6 +187,7 @@ class Run {
     this.logs = Array.from({ length: this.about.nodes + 1 }, () => []);
     this.longestEntry = 0; // In letters, with its term. Configurations do not count.
     let entry = 0, extra = 0;
+    const contents = new Set();
     for (let i = 0; i < rows.length; i++) {
       const entries = [];
       for (let j = 0; j < counts[i]; j++, entry++) {
@@ -182,13 +195,16 @@ class Run {
         if (types[entry] !== 0) {
           const client = a[extra], number = b[extra++];
           e.text = types[entry] === 3 ? membersText(client, number)
-            : names.get(client + '.' + number) ?? `c${client}.${number}`;
+            : names.get(client + '.' + number) ?? commandName(Number(client), Number(number));
+          e.isPreloaded = types[entry] !== 3 && Number(client) === PRELOADED_CLIENT;
+          contents.add(e.isPreloaded);
         }
-        if (types[entry] !== 3) this.longestEntry = Math.max(this.longestEntry, `${e.term} ${e.text}`.length);
+        if (types[entry] !== 3 && !e.isPreloaded) this.longestEntry = Math.max(this.longestEntry, `${e.term} ${e.text}`.length);
         entries.push(e);
       }
       this.logs[nodes[i]].push({ row: rows[i], from: this.origin + from[i], entries });
     }
+    this.hasOnlyPreloaded = contents.has(true) && !contents.has(false); // No-ops do not count.
     this.logRows = this.logs.map(changes => changes.map(change => change.row));
     this.knownLogs = [];
   }
@@ -379,7 +395,8 @@ class Run {
   // What the row has led to, as items: also the value of a read, commands that are not executed, a vote that a node no
   // longer knows, and the configuration that it now acts on.
   items(row) {
-    const caused = this.caused.get(row), items = caused ? splitItems(caused) : [], node = this.node[row];
+    const caused = this.caused.get(row).replace(PRELOADED_NAME, (_, number) => commandName(PRELOADED_CLIENT, Number(number)));
+    const items = caused ? splitItems(caused) : [], node = this.node[row];
     const told = items.map(item => item.startsWith('serves the read ') && node > 0 ? `${item}: ${this.valueText(node, row)}` : item);
     for (const { index, skipped } of this.applies.inRow(row)) if (skipped) told.push(`skips entry ${index}: ${skipped}`);
     if (node === 0 || row === 0) return told;
@@ -420,8 +437,15 @@ class Run {
 
   seconds(row) { return (this.time[row] / 1e6).toFixed(6); }
 
-  // The messages that the row has sent.
+  // The messages that the row has sent, and the copies that appear in it.
   sent(row) {
+    const m = this.messages, found = [];
+    for (let i = lastUpTo(m.row, row - 1) + 1; i < m.count; i++) if ((m.isCopy[i] ? m.row[i] : m.origin[i]) === row) found.push(i);
+    return found;
+  }
+
+  // The messages that enter the network in the row.
+  leaving(row) {
     const found = [];
     for (let i = lastUpTo(this.messages.row, row); i >= 0 && this.messages.row[i] === row; i--) found.unshift(i);
     return found;

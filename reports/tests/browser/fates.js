@@ -8,10 +8,10 @@ import { join } from 'node:path';
  */
 
 /** @param {Harness} harness @param {string} name @param {string} text */
-function openScenario({ work, open, report }, name, text) {
+function openScenario({ work, open, report }, name, text, node = 'hosted:raft') {
   const file = join(work, `${name}.scn`);
   writeFileSync(file, text);
-  return open(report(file, '--node', 'hosted:raft'), '', {});
+  return open(report(file, '--node', node), '', {});
 }
 
 /**
@@ -53,8 +53,31 @@ async function readBrokenConnection(harness) {
   await harness.close(page, 'connection');
 }
 
+// A delivery makes n1 the leader, and two of its appends meet the partition.
+/** @param {Harness} harness */
+async function readCutLinks(harness) {
+  const page = await openScenario(harness, 'cut', 'cluster 5\nmode manual\npartition {n1 n2 n3} {n4 n5}\ntimeout n1\nsettle\n');
+  const { step, sent } = await packetsAt(page, '"becomes leader"');
+  harness.check(sent.slice(2).join() === `to n4: dropped at step ${step},to n5: dropped at step ${step}`, `a delivery lists all packets that it sends into a partition: ${sent}`);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('ArrowDown');
+  harness.check(/^lost n1 -> n4/.test(await page.locator('#event .words').innerText()) && await page.locator('#sent').count() === 0, 'and a loss sends none');
+  await harness.close(page, 'cut');
+}
+
+// The built-in node holds its requests until its vote is durable.
+/** @param {Harness} harness */
+async function readHeldPackets(harness) {
+  const page = await openScenario(harness, 'held', 'cluster 5\nmode manual\npartition {n1 n2 n3} {n4 n5}\ntimeout n1\nsettle\n', 'raft');
+  const { sent } = await packetsAt(page, '"becomes candidate"');
+  harness.check(/^to n2: delivered.*,to n3: delivered.*,to n4 n5: never enters the network$/.test(sent.join()), `an event lists all packets that it holds: ${sent}`);
+  await harness.close(page, 'held');
+}
+
 /** @param {Harness} harness */
 export async function readFates(harness) {
+  await readHeldPackets(harness);
+  await readCutLinks(harness);
   await readEachFate(harness);
   await readBrokenConnection(harness);
 }

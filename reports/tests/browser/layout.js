@@ -151,11 +151,80 @@ async function followNotes({ root, report, open, check, close }) {
   const logs = (await page.locator('#logs-table tbody tr').allInnerTexts()).map((/** @type {string} */ row) => row.match(/no-op|"x=1"/g).length);
   check((await visibleText(page, '#event .caption')).startsWith('(a) ') && logs.join() === '3,2,1,1,1', `note (a) of figure 8 stops at the logs of (a): ${logs}`);
   check((await drawnTexts(page)).some(({ text, y }) => text.startsWith('(a) ') && y > HEAD), 'and stands above its events');
+  await page.keyboard.press('Home');
+  const [first, total] = (await page.locator('#story-count').innerText()).match(/\d+/g).map(Number), counts = [];
+  for (let i = first; i < total; i++) {
+    await page.keyboard.press('s');
+    counts.push(await page.locator('#story-count').innerText());
+  }
+  check(counts.length > 3 && counts.every((text, i) => text === `note ${first + i + 1} of ${total}`), `each next note counts as one: ${counts}`);
   await close(page, 'figure-8');
+}
+
+/**
+ * n1 commits entry 12 of an earlier term. n4 has another entry 2, and n5 has none at all.
+ * @param {Harness} harness
+ */
+async function readHint({ work, report, open, check, close }) {
+  const file = join(work, 'hint.scn');
+  writeFileSync(file, `cluster 5\nmode manual\nset batch-max 1\n${['n1', 'n2'].map(node => `start ${node} term 3 log 1/1 3/2..3/12\n`).join('')}` +
+    'start n3 term 3 log 1/1 3/2..3/11\nstart n4 term 3 log 1/1 2/2\npartition {n1 n2 n3} {n4 n5}\ntimeout n1\nsettle\n');
+  const page = await open(report(file, '--node', 'mutant:C01'), '', {}), hint = await visibleText(page, '#logs-difference');
+  check(/entry 12\b/.test(await visibleText(page, 'h1')) && hint === 'failure at index 12', `the hint is about the index of the failure: ${hint}`);
+  await close(page, 'hint');
+}
+
+/** @param {Harness} harness */
+async function readPreloaded({ root, report, open, check, close }) {
+  const page = await open(report(join(root, 'scenarios/paper/figure-7.scn')), '', { viewport: WINDOWS[2] });
+  const rows = await page.locator('#logs-table tbody tr').allInnerTexts(), last = rows.at(-1).replace(/\s+/g, ' ').trim();
+  check((await shownIndexes(page)).includes(12) && last.endsWith(' 1 1 1 2 2 2 3 3 3 3 3'), `the logs of figure 7 are whole: ${last}`);
+  await close(page, 'figure-7');
+  const applied = await open(report(join(root, 'fuzz/mutants/scenarios/C01.scn')), '#step=17', {});
+  check(/answers 2\/2/.test(await applied.locator('#event').innerText()), 'an effect names a preloaded entry by its term and index');
+  await close(applied, 'preloaded');
+}
+
+/** @param {Harness} harness */
+async function followLogRows({ work, report, open, check, close }) {
+  const file = join(work, 'rows.scn');
+  writeFileSync(file, 'cluster 7\nmode manual\ntimeout n7\nsettle\n' + proposals('n7', 'x', 12) + 'timeout n1\ntimeout n6\nheartbeat n7\n');
+  const page = await open(report(file), '', { viewport: { width: 1366, height: 500 } }), hidden = [];
+  for (const key of ['End', 'ArrowUp', 'ArrowUp']) {
+    await page.keyboard.press(key);
+    const [box, head, row] = await Promise.all(['#logs-box', '#logs thead th >> nth=0', '#logs .now'].map(selector => page.locator(selector).boundingBox()));
+    if (row.y < head.y + head.height - 1 || row.y + row.height > box.y + box.height + 1) hidden.push(await page.locator('#logs .now th').innerText());
+  }
+  check(hidden.length === 0, `a low window shows the log of each event's node ${hidden}`);
+  await close(page, 'log-rows');
+}
+
+// The heading of a gallery is the name of its directory.
+/** @param {Harness} harness */
+async function readOnPhone({ raftsim, work, open, check, close }) {
+  const name = 'scenarios_whose_directory_has_a_long_name', viewport = WINDOWS[0];
+  mkdirSync(join(work, name));
+  writeFileSync(join(work, name, 'a.scn'), `title "${name}"\ncluster 3\nset pre-vote on\nclock n1 slow 50\nisolate n1\nrun 2s\n`);
+  execFileSync(raftsim, ['report', name, '-o', 'phone'], { cwd: work });
+  const gallery = await open(join(work, 'phone/index.html'), '', { viewport, ready: 'main' });
+  check(await gallery.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'a gallery fits a phone');
+  await close(gallery, 'gallery-phone');
+  const page = await open(join(work, 'phone/a.html'), '#step=9999', { viewport });
+  const lines = await page.$$eval('#nodes tr:nth-child(2) td', (/** @type {Element[]} */ cells) => cells.slice(0, 2).flatMap(cell => {
+    const range = document.createRange();
+    range.selectNodeContents(document.createTreeWalker(cell, NodeFilter.SHOW_TEXT).nextNode());
+    return [...range.getClientRects()].map(box => box.top);
+  }));
+  check(lines.length === 2 && lines[0] === lines[1], `a role stays in one line with its term: ${lines}`);
+  await close(page, 'nodes-phone');
 }
 
 /** @param {Harness} harness */
 export async function readLayouts(harness) {
+  await readOnPhone(harness);
+  await followLogRows(harness);
+  await readPreloaded(harness);
+  await readHint(harness);
   const fifteen = conflictReport(harness, 15);
   await readLargeCluster(harness, fifteen, 15);
   await readLargeCluster(harness, conflictReport(harness, 63), 63);

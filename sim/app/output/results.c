@@ -25,7 +25,8 @@ static void write_report(struct finding *f, const struct shrink_input *run, cons
     char path[PATH_MAX];
     struct html_report report = {.run = {.run = *run, .program = f->options->program, .file = file},
                                  .shrunk = f->shrunk,
-                                 .shrunk_file = f->scenario};
+                                 .shrunk_file = f->scenario,
+                                 .is_of_finding = true};
     path_beside(file, ".html", path, sizeof path);
     if (!interrupt_signal && html_report_save(&report, path)) finding_set(&f->report, path);
 }
@@ -37,6 +38,7 @@ static void show_seed(const struct finding *f, struct finding_row *example) {
     const struct signature *shrunk = f->shrunk.failure;
     if (example != nullptr) {
         const struct outcome_text text = outcome_describe(&f->outcome);
+        example->verdict = outcome_verdict(&f->outcome);
         finding_set(&example->message, shrunk != nullptr ? shrunk->sentence : text.message);
         finding_set(&example->cause, advice_cause(finding_violation(f)));
         finding_set(&example->again, f->again);

@@ -45,23 +45,41 @@ static void write_count(FILE *out, struct json_object *row, uint64_t runs) {
     if (runs > 0 && seeds > 0 && seeds <= runs)
         fprintf(out, "<div class=\"share\"><div style=\"width:%.1f%%\"></div></div>",
                 100.0 * (double)seeds / (double)runs);
-    write_text(out, "<p>", json_member(row, "status"), "</p>");
+    /* A verdict replaces the word "failed". The records of earlier releases have none. */
+    const char *status = json_member_text(row, "status");
+    const bool is_failed = status != nullptr && strcmp(status, "failed") == 0;
+    write_text(out, "<p>", json_member(row, "verdict"), "</p>");
+    if (!is_failed || json_member_text(row, "verdict") == nullptr)
+        write_text(out, "<p>", json_member(row, "status"), "</p>");
     if (json_number(json_member(row, "base_seeds"), &seeds))
         fprintf(out, "<p>base: %" PRIu64 "</p>", seeds);
     fputs("</div>\n", out);
 }
 
-static void write_example(FILE *out, const struct campaign_page *page, struct json_object *row) {
+/* A row without a command, such as that of a known finding, has no example. */
+static void write_report_link(FILE *out, const struct campaign_page *page,
+                              struct json_object *row) {
     char link[PATH_MAX];
-    write_text(out, "<h3>", json_member(row, "signature"), "</h3>\n");
-    write_text(out, "<p>", json_member(row, "message"), "</p>\n");
-    write_text(out, "<p class=\"cause\">" CAUSE_LABEL, json_member(row, "cause"), "</p>\n");
-    fputs("<div class=\"more\">", out);
     if (find_report(page, row, link)) {
         fputs("<a href=\"", out);
         page_add_link(out, link);
         fputs("\">Open the report</a>\n", out);
+    } else if (json_member_text(row, "report") != nullptr) {
+        write_text(out, "<p class=\"absent\">The report ", json_member(row, "report"),
+                   " is missing.</p>\n");
+    } else if (json_member_text(row, "again") != nullptr) {
+        fputs("<p class=\"absent\">There is no report, because the run was not shrunk. "
+              "<code>raftsim report</code> writes one from its saved run.</p>\n",
+              out);
     }
+}
+
+static void write_example(FILE *out, const struct campaign_page *page, struct json_object *row) {
+    write_text(out, "<h3>", json_member(row, "signature"), "</h3>\n");
+    write_text(out, "<p>", json_member(row, "message"), "</p>\n");
+    write_text(out, "<p class=\"cause\">" CAUSE_LABEL, json_member(row, "cause"), "</p>\n");
+    fputs("<div class=\"more\">", out);
+    write_report_link(out, page, row);
     write_text(out, "<details><summary>Reproduce</summary><pre>", json_member(row, "again"),
                "</pre></details>\n");
     write_text(out, "<details><summary>Scenario</summary><pre>", json_member(row, "scenario"),
@@ -79,6 +97,7 @@ static void write_signatures(FILE *out, const struct campaign_page *page) {
         struct json_object *row = json_element(rows, i);
         fputs("<article", out);
         write_text(out, " data-status=\"", json_member(row, "status"), "\"");
+        write_text(out, " data-verdict=\"", json_member(row, "verdict"), "\"");
         fputc('>', out);
         write_count(out, row, runs);
         fputs("<div>", out);
