@@ -133,46 +133,55 @@ static int open_original(uint64_t hash) {
 }
 
 struct renewal {
-    const char *copy; /* Its name for the loader. */
-    int original;
+    const char *name; /* That of the copy, for the loader. */
+    int original, copy;
 };
 
+/* Reading a mapping of the file would crash if the file is truncated meanwhile. */
+static bool file_has_bytes(int file, off_t offset, const char *bytes, size_t size) {
+    char block[1 << 15];
+    for (size_t done = 0, count; done < size; done += count) {
+        count = size - done < sizeof block ? size - done : sizeof block;
+        if (pread(file, block, count, offset + (off_t)done) != (ssize_t)count ||
+            memcmp(block, bytes + done, count) != 0)
+            return false;
+    }
+    return true;
+}
+
 /* A profiler finds the names of functions in the file that their code is mapped from, and a copy in
- * memory has no such file. So the code is mapped again from the original, if that still equals it. */
+ * memory has no such file. So the code is mapped from the original for a moment, if that still equals it.
+ * The next call moves the copy back, which a profiler does not notice. */
 static int map_original_code(struct dl_phdr_info *library, size_t info_size, void *context) {
     const struct renewal *renewal = context;
-    struct stat status;
     (void)info_size;
-    if (strcmp(library->dlpi_name, renewal->copy) != 0) return 0;
-    if (fstat(renewal->original, &status) != 0) return 1;
+    if (strcmp(library->dlpi_name, renewal->name) != 0) return 0;
     for (int i = 0; i < library->dlpi_phnum; i++) {
         const ElfW(Phdr) *segment = &library->dlpi_phdr[i];
         if (segment->p_type != PT_LOAD || segment->p_flags != (PF_R | PF_X)) continue;
-        if (segment->p_offset + segment->p_memsz > (size_t)status.st_size) continue;
         size_t padding = segment->p_offset % (size_t)getpagesize();
         size_t size = padding + segment->p_memsz;
         off_t offset = (off_t)(segment->p_offset - padding);
         /* NOLINTNEXTLINE(performance-no-int-to-ptr): The loader gives addresses as integers. */
         void *code = (void *)(library->dlpi_addr + segment->p_vaddr - padding);
         int access = PROT_READ | PROT_EXEC;
-        void *trial = mmap(nullptr, size, access, MAP_PRIVATE, renewal->original, offset);
-        if (trial == MAP_FAILED) continue;
-        bool is_equal = memcmp(trial, code, size) == 0;
-        munmap(trial, size);
-        if (is_equal &&
-            mmap(code, size, access, MAP_PRIVATE | MAP_FIXED, renewal->original, offset) != code)
+        if (!file_has_bytes(renewal->original, offset, code, size)) continue;
+        void *copy = mmap(nullptr, size, access, MAP_PRIVATE, renewal->copy, offset);
+        if (copy == MAP_FAILED) continue;
+        (void)!mmap(code, size, access, MAP_PRIVATE | MAP_FIXED, renewal->original, offset);
+        if (mremap(copy, size, size, MREMAP_MAYMOVE | MREMAP_FIXED, code) != code)
             shortage_exit("reload the library");
     }
     return 1;
 }
 
 static void show_to_profiler(const char *copy, uint64_t hash) {
-    struct renewal renewal = {copy, open_original(hash)};
+    struct renewal renewal = {copy, open_original(hash), -1};
     if (renewal.original < 0) return;
-    char *earlier = loaded_files_list();
+    renewal.copy = open(copy, O_RDONLY | O_CLOEXEC);
     dl_iterate_phdr(map_original_code, &renewal);
+    close(renewal.copy);
     close(renewal.original);
-    loaded_files_detach(earlier, true);
 }
 
 bool shared_renew(struct shared_object *object) {

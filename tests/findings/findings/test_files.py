@@ -40,7 +40,7 @@ def test_a_failed_campaign_prints_its_coverage_only_on_request(sim):
 def test_a_saved_run_replaces_only_a_file_of_the_same_run(sim):
     """The finding comes so early that it is the same with either number of steps."""
     seed = sim.search("--node mutant:P01 --steps 900", lambda f: f.get("check") == "promise-durable" and f["step"] < 500, mean=2)["seed"]
-    for options in ("--steps 900", "--steps 999", "--steps 900 --check promise-durable", "--steps 900", "--steps 999"):
+    for options in ("--steps 900", "--steps 999", "--steps 900 --check -progress", "--steps 900", "--steps 999"):
         sim.run(f"{RUN} --seed {seed} {options} --out names", 1)
     stem = f"P01-seed-{seed}-promise-durable"
     assert {path.stem for path in sim.work.glob("names/*.run")} == {stem, f"{stem}-2", f"{stem}-3"}
