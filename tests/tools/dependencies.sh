@@ -167,7 +167,7 @@ prints "javac 25." "JAVA_HOME=$work/cache/raftsim/toolchains/jdk-25."
 # Debian's GCC is replaced by one that uses the system's C library.
 mock cc 'echo cc 14.2.0'
 mock python3 'mkdir -p toolchain/bin; compiler=toolchain/bin/$(uname -m)-conda-linux-gnu-cc
-    printf "#!/bin/sh\necho cc $2 \$1\n" >$compiler; chmod +x $compiler; ln $compiler ${compiler%cc}c++'
+    printf "#!/bin/sh\necho cc $2 \$1\n" >$compiler; chmod +x $compiler; ln -f $compiler ${compiler%cc}c++'
 command_exits 0 env -C checkout -u CC PATH="$work/bin" XDG_CACHE_HOME="$work/cache" /bin/sh -euc \
     '. tools/setup/dependencies.sh; require build; cc'
 prints "dev: installing gcc 16." "cc 16.2.0 --sysroot=/"

@@ -19,12 +19,12 @@ install_go() {
     find toolchain -name _go.mod | while IFS= read -r file; do mv "$file" "${file%_go.mod}go.mod"; done
 }
 
-pip_install() { PIP_ROOT_USER_ACTION=ignore pip3 "$@" --quiet --disable-pip-version-check --only-binary :all:; }
+pip_install() { PIP_ROOT_USER_ACTION=ignore python3 -m pip install --quiet --disable-pip-version-check --only-binary :all: "$@"; }
 
 # install_conda PACKAGE PREFIX... - installs a package of conda-forge, with only those dependencies whose names have such a prefix.
 # Debian 12 has no conda client, and rattler is the conda project's installer as a Python library.
 install_conda() {
-    pip_install install --no-deps --target python py-rattler==0.30.2
+    pip_install --no-deps --target python py-rattler==0.30.2
     PYTHONPATH=python PREFIX=$directory python3 - "$version" "$@" <<'END'
 import asyncio, os, sys, rattler
 
@@ -65,7 +65,7 @@ install_maven() {
 
 # CMake's wheel is self-contained, whereas the package of conda-forge would put its own curl and other programs on the PATH.
 install_cmake() {
-    pip_install install --no-deps --target python "cmake==$version"
+    pip_install --no-deps --target python "cmake==$version"
     mv python/cmake/data toolchain
 }
 
@@ -86,22 +86,24 @@ install_gcc() {
 install_libsupcxx_amd64() { install_conda libstdcxx-devel_linux-64; }
 install_libsupcxx_arm64() { install_conda libstdcxx-devel_linux-aarch64; }
 
-# The programs of its dependencies, such as openssl and tput, would hide the system's.
+# The programs of its dependencies, such as openssl and tput, would hide the system's. Its pip trusts the servers that the system does.
 install_python() {
     install_conda python ''
+    toolchain/bin/python3 -m ensurepip >/dev/null 2>&1
     find toolchain/bin -mindepth 1 ! -name 'python*' -delete
+    [ ! -e /etc/ssl/certs/ca-certificates.crt ] || ln -sf /etc/ssl/certs/ca-certificates.crt toolchain/ssl/cacert.pem
 }
 
 # install_script - installs a program of PyPI. Its script runs on the Python of the PATH, and finds its modules in the directory above.
 install_script() {
-    pip_install --python "$(command -v python3)" install --target toolchain "$name==$version"
+    pip_install --target toolchain "$name==$version"
     sed -i -e '1s|.*|#!/usr/bin/env python3|' -e '1a import os, sys; sys.path.insert(0, os.path.dirname(os.path.dirname(__file__)))' \
         "toolchain/bin/$name"
 }
 install_meson() { install_script; }
 install_pytest() { install_script; }
 install_mypy() { install_script; }
-install_ruff() { pip_install install --target toolchain "ruff==$version"; }
+install_ruff() { pip_install --target toolchain "ruff==$version"; }
 
 "install_$name"
 # Another ./dev may have finished first.
