@@ -12,6 +12,7 @@ static const struct {
     {"_ZL6helperi", "helper"},
     {"_ZN6nuraft11raft_server12commit_in_bgEv", "nuraft::raft_server::commit_in_bg"},
     {"_ZNK5store3Log4nameB5cxx11Ev", "store::Log::name"},
+    {"_ZNH4raft3Log6appendERS0_i", "raft::Log::append"}, /* C++23 has an explicit `this`. */
     {"_ZN5store3LogC2Ev", "store::Log::Log"},
     {"_ZN5store3LogIiED1Ev", "store::Log::~Log"},
     {"_ZN5store3LogclEv", "store::Log::operator()"},
