@@ -94,11 +94,11 @@ install_python() {
     [ ! -e /etc/ssl/certs/ca-certificates.crt ] || ln -sf /etc/ssl/certs/ca-certificates.crt toolchain/ssl/cacert.pem
 }
 
-# install_script - installs a program of PyPI. Its script runs on the Python of the PATH, and finds its modules in the directory above.
+# install_script - installs a program of PyPI, whose script finds its modules in the directory above. It keeps the Python that has
+# installed it, because Meson cannot read a build directory that it has written with another one.
 install_script() {
     pip_install --target toolchain "$name==$version"
-    sed -i -e '1s|.*|#!/usr/bin/env python3|' -e '1a import os, sys; sys.path.insert(0, os.path.dirname(os.path.dirname(__file__)))' \
-        "toolchain/bin/$name"
+    sed -i '0,/^import /s//import os, sys; sys.path.insert(0, os.path.dirname(os.path.dirname(__file__)))\n&/' "toolchain/bin/$name"
 }
 install_meson() { install_script; }
 install_pytest() { install_script; }
