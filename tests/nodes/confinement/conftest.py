@@ -26,7 +26,7 @@ def attempt(sim, monkeypatch):
     def run(call, target, arguments, status, when="election", variables="MUST_WORK=1", system=""):
         before = real_files()
         result = sim.shell(f"WHEN={when} CALL={call} TARGET={shlex.quote(target)} TMPDIR=$PWD/scratch {variables} "
-                           f"$PYTHON $ROOT/tests/support/listener.py {system} raftsim {arguments}", status)
+                           f'"$PYTHON" "$ROOT/tests/support/listener.py" {system} raftsim {arguments}', status)
         assert real_files() == before
         assert not os.listdir("scratch")
         return result

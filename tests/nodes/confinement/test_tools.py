@@ -17,8 +17,8 @@ def counts_of_start_election(sim):
 
 @pytest.fixture
 def counted(sim):
-    sim.shell("cc --coverage -u __gcov_dump -u __gcov_reset -shared -fPIC -I$ROOT/include -I$ROOT/sdk/c/include "
-              "$ROOT/sdk/c/template/node.c -o counted.so")
+    sim.shell('cc --coverage -u __gcov_dump -u __gcov_reset -shared -fPIC -I"$ROOT/include" -I"$ROOT/sdk/c/include" '
+              '"$ROOT/sdk/c/template/node.c" -o counted.so')
     return "replay elect.scn --node ./counted.so"
 
 
@@ -33,6 +33,10 @@ def test_gcov_obeys_its_variables(attempt, counted):
     stripped = len(Path.cwd().parts) - 2
     assert "profiling" not in attempt("", "", counted, 0, variables=f"GCOV_PREFIX=counts GCOV_PREFIX_STRIP={stripped}").text
     assert Path("counts", Path.cwd().name, "counted.so-node.gcda").stat().st_size > 0
+
+
+def test_a_node_may_use_shared_memory(attempt):
+    attempt("shell", 'file=$(mktemp -p /dev/shm) && rm "$file"', REPLAY, 0)
 
 
 def test_a_file_that_no_tool_has_filled_is_removed_unless_it_was_there(attempt):

@@ -6,7 +6,7 @@ ELECTION = "mode manual\ntimeout n1\n"
 
 @pytest.mark.parametrize("jobs", [1, 2])
 def test_an_earlier_file_hides_no_bug_of_a_program(sim: Simulator, jobs: int) -> None:
-    sim.shell("raftsim new-node python py && patch -s -d py -p1 <$ROOT/sdk/python/tests/nodes/module_state.patch")
+    sim.shell('raftsim new-node python py && patch -s -d py -p1 <"$ROOT/sdk/python/tests/nodes/module_state.patch"')
     records = sim.json(f"replay two --node py/node.py -j {jobs}", 1).records("scenario")
     assert [record["outcome"] == "held" for record in records] == [True, False]
 

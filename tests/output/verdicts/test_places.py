@@ -165,6 +165,11 @@ def test_an_error_replaces_the_results_of_an_earlier_pass(sim, command):
     assert failed_cases("results.xml") and {record["exit"] for record in result.records("error")} == {2}
 
 
+def test_a_known_finding_of_the_idle_test_is_accepted(sim):
+    Path("known.txt").write_text("aborted/SIGABRT/timer* | It dies when it is idle.\n")
+    assert "a known finding has ended the test of an idle cluster" in sim.run("check-node ./dies_when_idle.so --known known.txt").text
+
+
 def test_a_known_finding_of_a_benchmark_is_accepted(sim):
     Path("known.txt").write_text("commit-quorum/* | It commits alone.\n")
     assert re.search(r"0 failed, [1-9]\d* known", sim.run("check-node ./commits_alone.so --known known.txt").out)

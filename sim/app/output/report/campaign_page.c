@@ -45,7 +45,7 @@ static void write_count(FILE *out, struct json_object *row, uint64_t runs) {
     if (runs > 0 && seeds > 0 && seeds <= runs)
         fprintf(out, "<div class=\"share\"><div style=\"width:%.1f%%\"></div></div>",
                 100.0 * (double)seeds / (double)runs);
-    /* A verdict replaces the word "failed". The records of earlier releases have none. */
+    /* A verdict replaces the word "failed". It is optional. */
     const char *status = json_member_text(row, "status");
     const bool is_failed = status != nullptr && strcmp(status, "failed") == 0;
     write_text(out, "<p>", json_member(row, "verdict"), "</p>");

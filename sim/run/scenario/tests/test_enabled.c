@@ -87,6 +87,24 @@ Test(enabled, every_action_of_the_list_is_possible) {
 
 /* ---- nothing is missing ---- */
 
+Test(enabled, a_node_with_two_builds_can_be_upgraded_while_it_is_down) {
+    struct node_problem problem;
+    struct play_result result;
+    struct scenario s, list;
+    const struct node_impl *impl = node_open_argument("raft->raft", &problem);
+    cr_assert(impl != nullptr, "%s", problem.text);
+    cr_assert(simulator_new(&simulator, impl, CHECK_ALL));
+    parse(&s, "cluster 3\nmode manual\ncrash n2\n");
+    scenario_play(&player, &simulator, &s, &(struct play_options){.seed = 1}, &result);
+    scenario_begin(&list);
+    enabled_list(&player, &list);
+    const struct statement *upgrade = scenario_find(&list, FORM_UPGRADE);
+    cr_assert(upgrade != nullptr && upgrade->node == 2);
+    scenario_free(&list);
+    scenario_free(&s);
+    simulator_free(&simulator);
+}
+
 /* The list must have these, whatever clients, the operator or clocks do. */
 static bool is_listed(const struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
