@@ -22,6 +22,8 @@ fresh() {
     fi
     rm -rf --one-file-system "${work:?}/$1"
     cp -a "$base" "$work/$1"
+    # Unlike an installed system or a container, debootstrap omits the security updates, which have LLVM 22 for Debian 12.
+    [ "$2" != 12 ] || echo 'deb http://deb.debian.org/debian-security bookworm-security main' >>"$work/$1/etc/apt/sources.list"
     cp tests/install/finding.sh "$work/$1/opt/"
     chmod 1777 "$work/$1/dev/shm" # Criterion needs shared memory.
     cp /etc/hosts "$work/$1/etc/"
