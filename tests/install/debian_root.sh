@@ -46,8 +46,9 @@ install_packages() { inside "$1" "apt-get update -qq && apt-get install -y -qq -
 # install_python SYSTEM - makes Python 3.15 with pytest the default, because the Python SDK does not run on Debian's.
 install_python() {
     [ -d "$work/python" ] || { tools/setup/toolchain.sh python 3.15.1 "$work/python" && "$work/python/bin/python3" -m pip install --quiet pytest; }
-    cp -a "$work/python" "$work/$1/opt/python"
-    ln -s /opt/python/bin/python3 "$work/$1/usr/local/bin/"
+    mkdir -p "$work/$1$work"
+    cp -a "$work/python" "$work/$1$work/" # It knows its own path.
+    ln -s "$work/python/bin/python3" "$work/$1/usr/local/bin/"
 }
 
 # as_user SYSTEM - runs the script on standard input as an unprivileged user, in that user's home directory.
