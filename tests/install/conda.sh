@@ -26,7 +26,7 @@ tests/digests/digests.sh build/raftsim tests/digests/digests-256.golden
 tests/install/finding.sh build/raftsim
 
 # The machine may have the same dependencies, which must not have been used.
-grep "$work/env/bin/meson" build/build.ninja >/dev/null
+grep "$work/.*/bin/meson" build/build.ninja >/dev/null # ./dev replaces one of conda-forge that is too old.
 ldd build/raftsim | grep "libz.* => $work/env/"
 "$work/env/bin/ninja" -C build -t deps | grep "$work/env/.*/xxhash.h" >/dev/null
 "$work/env/bin/ninja" -C build -t deps | grep "$work/env/.*/json-c/json.h" >/dev/null
