@@ -32,7 +32,8 @@ def test_state_is_a_finding(attempt, monkeypatch, at_start, at_election):
 
 def test_the_end_of_a_worker_leaves_the_directory_to_the_next_one(attempt, monkeypatch):
     monkeypatch.setenv("AT_START", 'echo "$TMPDIR" >"$TMPDIR/mine"')
-    result = attempt("shell", "kill -HUP $PPID", "run --node ./attempts.so --seeds 1..3 --nodes 3 --keep-going --no-shrink -j 1 --format json", 1)
+    campaign = "run --node ./attempts.so --seeds 1..3 --nodes 3 --keep-going --no-shrink -j 1 --format json"
+    result = attempt("shell", "kill -HUP $PPID", campaign, 1)
     assert [finding["signature"].split("/")[:2] for finding in result.findings] == 3 * [["aborted", "SIGHUP"]]
 
 

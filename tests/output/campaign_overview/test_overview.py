@@ -50,10 +50,12 @@ def test_each_row_has_the_verdict_of_its_finding(sim):
     assert verdicts(sim, sim.run(f"{CAMPAIGN} --no-shrink", 1).out) == kinds
 
 
-@pytest.mark.parametrize("kinds, worst", [(["suspect"], "suspect"), (["suspect", "stalled"], "stalled"), (["suspect", "violation", "stalled"], "violation")])
+@pytest.mark.parametrize("kinds, worst", [(["suspect"], "suspect"), (["suspect", "stalled"], "stalled"),
+                                          (["suspect", "violation", "stalled"], "violation")])
 def test_a_merged_row_has_the_worst_verdict_of_its_findings(sim, kinds, worst):
     finding = sim.search("--node hosted:P01 --nodes 3 --steps 100", "promise-durable/*", 2)
-    (sim.work / "shard.json").write_text("".join(json.dumps(finding | {"kind": kind, "seed": seed}) + "\n" for seed, kind in enumerate(kinds, 1)))
+    lines = (json.dumps(finding | {"kind": kind, "seed": seed}) + "\n" for seed, kind in enumerate(kinds, 1))
+    (sim.work / "shard.json").write_text("".join(lines))
     assert list(verdicts(sim, sim.run("merge shard.json", None).out).values()) == [worst]
 
 
@@ -99,7 +101,8 @@ def test_known_and_old_findings_are_not_shown_as_failures(sim):
     (sim.work / "known.txt").write_text("".join(f"{name} | <script>\n" for name in counts))
     assert not sim.json(f"{CAMPAIGN} --known known.txt", None).findings  # It is inconclusive if hardly a seed passes.
     text = page(sim)
-    assert sum(rows(text, "known").values()) == counts.total() and "&#60;script&#62;" in text and text.count("<script>") == 1 and not rows(text, "failed")
+    assert sum(rows(text, "known").values()) == counts.total() and not rows(text, "failed")
+    assert "&#60;script&#62;" in text and text.count("<script>") == 1
     sim.run(f"{CAMPAIGN} --base hosted:P01", None)  # The job is inconclusive if no seed passes.
     text = page(sim)
     assert counts.keys() <= rows(text, "old").keys() and not rows(text, "failed")
