@@ -206,9 +206,9 @@ ends_with() {
 }
 
 # children PID - prints the ids of the child processes, and fails if there is none. It omits the one that removes raftsim's temporary
-# directory, which alone blocks all signals.
+# directory, which blocks all signals. So does a worker while it starts a program, and a test may have stopped it just then.
 children() {
-    grep -ls "^PPid:[[:space:]]*$1\$" /proc/[0-9]*/status | xargs -r grep -Ls '^SigBlk:[[:space:]]*f' | cut -d / -f 3 | grep .
+    grep -ls "^PPid:[[:space:]]*$1\$" /proc/[0-9]*/status | xargs -r grep -LsPz '(?s)\nState:\t[^T].*\nSigBlk:\tf' | cut -d / -f 3 | grep .
 }
 
 # ---- nodes and state machines ----
