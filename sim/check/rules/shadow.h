@@ -41,13 +41,20 @@ struct unseen_node {
     uint64_t stood_term;       /* It has started no election in a higher term. */
     uint64_t transfer_term;    /* As a leader up to this term, it may have begun a transfer. */
     uint64_t interrupted_term; /* It has crashed in an event of this term, whose view is lost. */
+    /* The last request for a transfer to this node that a leader has not refused at once. */
+    struct transfer_request {
+        node_id leader; /* 0: there is none. */
+        uint64_t term, step;
+    } chosen;
 };
 
-/* What unseen.c knows of all nodes. Only nodes of host.h change it, so it is not in checkpoints. */
+/* What unseen.c knows of all nodes. It matters only for nodes of host.h, so it is not in checkpoints. */
 struct unseen_cluster {
     uint64_t commit, commit_term; /* The highest commit of a leader that is not judged yet. */
     node_id halted_voter;         /* A sole voter that may have stored a higher one. */
     bool has_transfer_request;    /* Some node was asked for a leadership transfer. */
+    bool has_shown_transfer;      /* Some status has had the target of a transfer. */
+    bool has_shown_match;         /* Some status of a leader has had a match index above 0. */
 };
 
 /* A sole voter leads a term that may not be durable yet (tentative.h). */

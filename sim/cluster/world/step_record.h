@@ -90,6 +90,7 @@ struct step_record {
     const struct node_view *before;     /* FACT_STEP: the node before the step. */
     enum node_event_type event;         /* FACT_STEP: what the node has got. */
     uint64_t command;                   /* FACT_STEP: that of a proposal; else 0. */
+    node_id target;                     /* FACT_STEP: that of a request for a transfer; else 0. */
     node_id source;                     /* FACT_STEP: the sender of the packet; 0: no packet. */
     const struct promise *received;     /* The promise of that packet; nullptr: none. */
     uint64_t stamp, echo;               /* As in that packet, if the cluster has stamps. */

@@ -8,6 +8,7 @@
  * better than the asker's best one in that term. */
 #include "check/rules/rules.h"
 
+#include "check/properties/contract/unset_fields.h"
 #include "check/rules/election_start.h"
 #include "election_quorum.h"
 #include "prevote_report.h"
@@ -143,7 +144,8 @@ static void check_election(struct checks *k, const struct observation *o) {
         return;
     if (!is_exempt(k, EXEMPTION_PREVOTES_WITHOUT_PROMISES, MESSAGE_TOO_FEW_PREVOTES,
                    may_have_unmarked_quorum(k, o))) {
-        prevote_report_election(k, o, valid);
+        if (!unset_fields_report_transfer(k, MESSAGE_TOO_FEW_PREVOTES, o->node, o->after->term))
+            prevote_report_election(k, o, valid);
     } else if (k->has_lease_read) { /* Nor has lease-promise seen these pre-votes. */
         count_case(k, CASE_PREVOTE_AFTER_REPLY);
         is_exempt(k, EXEMPTION_PREVOTES_WITHOUT_PROMISES, MESSAGE_PREVOTE_WITHIN_LEASE, true);

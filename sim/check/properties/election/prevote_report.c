@@ -84,6 +84,11 @@ static void add_trigger(struct text *t, const struct checks *k, const struct obs
                  "it was in term %" PRIu64 ", and its last input was a packet that n%u had sent as "
                  "leader of term %" PRIu64 ", such as a late TimeoutNow",
                  term, input->source, input->led_term);
+    else if (trigger == VARIANT_PREVOTES_OTHER_PACKET && input->led_term == term && term != 0)
+        text_add(t,
+                 "its last input was a packet from its leader n%u, whose status showed no transfer "
+                 "to it",
+                 input->source);
     else if (trigger == VARIANT_PREVOTES_OTHER_PACKET)
         text_add(
             t,

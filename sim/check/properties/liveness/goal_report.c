@@ -3,6 +3,7 @@
 
 #include "check/describe/describe.h"
 #include "check/describe/stall_report.h"
+#include "check/properties/contract/unset_fields.h"
 #include "check/rules/evidence/history_cite.h"
 #include "check/rules/evidence/provenance.h"
 #include "check/rules/shadow_members.h"
@@ -274,6 +275,7 @@ void goal_report_stall(struct checks *k, const struct cluster *c,
     if (stall->is_storm) {
         check_fail(&k->found, MESSAGE_STORM, .events = stall->node_events, STALL_FIELDS(c, stall));
     } else if (message == MESSAGE_MATCH_UNKNOWN) {
+        if (unset_fields_report_match(k, g)) return;
         check_fail(&k->found, MESSAGE_MATCH_UNKNOWN, .node = g->leader, .term = g->term,
                    .target = g->transfer.target, .time_us = c->clock_us,
                    .waiting_for = describe_waiting_for(c));

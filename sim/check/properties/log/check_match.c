@@ -1,6 +1,7 @@
 /* check_match.c - a leader's match and next of a peer against the peer's durable log. */
 #include "check/rules/rules.h"
 
+#include "check/properties/contract/unset_fields.h"
 #include "check/rules/durable.h"
 #include "check/rules/evidence/provenance.h"
 #include "cluster/world/wipe.h"
@@ -97,6 +98,7 @@ static void check_peer(struct checks *k, const struct observation *o, node_id pe
     if (previous > 0) count_case(k, CASE_CHANGED_MATCH);
     if (p.match < previous) check_lowered(k, o, peer, p.match);
     n->match[peer] = p.match;
+    unset_fields_note_match(k);
     n->provenance.matched |= node_bit(peer);
     n->provenance.matches[peer] = origin_now(k, o);
     if (p.match > previous) check_match(k, o->cluster, id, peer);

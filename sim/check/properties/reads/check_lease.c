@@ -2,6 +2,7 @@
  * candidate while that leader's lease may last. The promise survives a restart. */
 #include "check/rules/rules.h"
 
+#include "check/properties/contract/unset_fields.h"
 #include "read_report.h"
 
 /* A late or ambiguous reply does not replace a prompt one whose lease still lasts. */
@@ -57,6 +58,9 @@ static void check_support(struct checks *k, const struct observation *o, enum me
         return;
     if (is_exempt(k, EXEMPTION_VOTE_FOR_WINNER, message,
                   !sees(k, SEES_PLAIN_VOTES) && leaders_has(k, term, candidate)))
+        return;
+    if (message == MESSAGE_VOTE_WITHIN_LEASE &&
+        unset_fields_report_transfer(k, message, candidate, term))
         return;
     read_report_support(k, o, message, candidate, term);
 }

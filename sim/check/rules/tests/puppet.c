@@ -32,7 +32,7 @@ struct puppet {
 static struct {
     const char *acts;
     bool has_acted, awaits_sync;
-    uint64_t read;
+    uint64_t read, transfer;
     struct command {
         uint64_t id;
         size_t size;
@@ -182,6 +182,8 @@ static bool use_machine(struct host *h, struct words *w) {
     } else if (words_take(w, "reply")) {
         const uint64_t request = command_numbered(words_number(w, "c")).id;
         h->reply(h, request, words_take(w, "refused") ? HOST_REFUSED : HOST_OK, 0);
+    } else if (words_take(w, "refuse")) {
+        h->reply(h, shared.transfer, HOST_REFUSED, 0);
     } else if (words_take(w, "serve")) {
         const enum host_outcome outcome = words_take(w, "by-lease") ? HOST_BY_LEASE : HOST_OK;
         h->reply(h, shared.read, outcome, words_take(w, "at") ? words_number(w, "") : 0);
@@ -311,7 +313,8 @@ static void change(void *node, uint64_t request, const struct host_members *want
 }
 
 static void transfer(void *node, uint64_t request, uint32_t target) {
-    (void)request, (void)target;
+    (void)target;
+    shared.transfer = request;
     act(node);
 }
 

@@ -23,6 +23,7 @@
  *     grant n2 [for n1] [in 3], pre-vote n2 [for n1] [in 3], acknowledge n1 3/2
  *                              A packet with a promise, by default for its target and in the node's term.
  *     apply 3 c1 [void|duplicate], snapshot, restore 3, reply c1 [refused], serve [by-lease] [at 3]
+ *     refuse                   It refuses the last request for a transfer.
  *     halt                     It panics over a sync that fails.
  *     alarm 10ms, timers 5, stat, exit, panic KIND */
 #ifndef PUPPET_H

@@ -5,6 +5,29 @@
 #define CHANGED "level 2 membership; " SETTLED "n1 change voters n12:; n23: follows n1; "
 #define STEADY "level 0; x64 n1 propose c#: apply # c#; "
 
+#define PRE_VOTING "level 3 transfers; "
+#define STANDS "n3: pre-candidate; n3: term 2, vote n3"
+#define TOO_FEW "pre-vote/too-few-pre-votes"
+
+static const struct pairs unset_fields[] = {
+    {"An election after a request for a transfer that no status has shown names the field.",
+     "contract/host-transfer-unset + status.transfer", TOO_FEW,
+     PRE_VOTING "elect n1; [n1 transfer n3:|n1 transfer n3: transfer n3 => legal|n1:|n1 transfer n2:|n2 transfer n3:|"
+     "n1 transfer n3: refuse|n1 transfer n2: transfer n2; n1: transfer n0; n1 transfer n3:]; " STANDS},
+    {"That request explains only an election for the next term.", "contract/host-transfer-unset", TOO_FEW,
+     PRE_VOTING "elect n1; n1 transfer n3:; n3: [pre-candidate; n3: term 2|term 2; n3: pre-candidate; n3: term 3], vote n3"},
+    {"The field is needed only by a rule that is in force.", "contract/host-transfer-unset", LEGAL,
+     PRE_VOTING "[|without pre-vote|ignore " TOO_FEW "|without contract => " TOO_FEW "]; elect n1; n1 transfer n3:; " STANDS},
+    {"A deferred status may have had the field.", "contract/host-transfer-unset", TOO_FEW,
+     "level 3 tasks deferred-status transfers; without exemption unseen-transfer; elect n1; n1 transfer n3:[| defer]; n1:; " STANDS},
+    {"A transfer also ends the leader's lease.", "contract/host-transfer-unset + vote-within-lease", "lease-promise/vote-within-lease",
+     "level 3 reads transfers; set check-quorum on; set lease 100ms; " SETTLED "n1 read: send n2; n2 from n1: acknowledge n1 1/1; "
+     "n1 from n2: serve by-lease; [n1 transfer n3:|n1:]; n3: term 2, vote n3, store; n2 hears n3: term 2, vote n3, store, grant n3"},
+    {"A leader that has never shown a match index names that field.", "contract/host-match-unset + status.match",
+     "progress/match-not-updated",
+     "level [3|2] transfers; [|without contract]; " SETTLED "[|n1: match n2 1]; assume live n123, stage match, leader n1, term 1, target n3; time out"},
+};
+
 static const struct pairs calls[] = {
     {"A role is one of those of host.h.", LEGAL, "contract/host-invalid-enum",
      "level 1; n1: role [2|4]"},
@@ -59,6 +82,7 @@ static const struct pairs leaks[] = {
 };
 /* clang-format on */
 
+TEST_PAIRS(contract_histories, unset_fields)
 TEST_PAIRS(contract_histories, calls)
 TEST_PAIRS(contract_histories, exits)
 TEST_PAIRS(contract_histories, leaks)
