@@ -74,6 +74,13 @@ static uint64_t count_unanswered(const struct player *p, size_t first) {
     return count;
 }
 
+static bool is_refused_command(const struct player *p, const struct statement *wait) {
+    if (wait->form != FORM_ACKNOWLEDGED) return false;
+    const struct client_history_command *command =
+        client_history_command(&p->history, p->scenario, wait->name);
+    return command != nullptr && (command->is_refused || command->has_error);
+}
+
 static bool awaits_request(const struct statement *s) {
     return s->clause == CLAUSE_UNTIL &&
            (s->form == FORM_ACKNOWLEDGED || s->form == FORM_READ_VALUE || s->form == FORM_LEADER);
@@ -94,6 +101,7 @@ static uint64_t play_to(struct player *p, size_t end, struct benchmark_run *run)
         run->requests += awaits_request(s);
         if (awaits_request(s) && p->result->outcome == PLAY_UNMET) {
             run->figures[FIGURE_UNSERVED] += 100;
+            run->refused += is_refused_command(p, s);
             p->result->outcome = PLAY_PASSED;
         } else {
             time_us += c->clock_us - from_us;

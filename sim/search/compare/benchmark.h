@@ -27,6 +27,7 @@ struct benchmark_run {
     uint64_t seed, figures[FIGURE_COUNT];
     uint64_t elapsed_us; /* The whole measured time. */
     uint32_t requests;   /* Those that it has waited for. */
+    uint32_t refused;    /* The commands among them that were refused. */
     bool has_recovered;
     bool is_at_limit; /* A limit of raftsim has ended it, such as that of the length of a log. */
     bool has_failed;  /* The node has crashed or panicked, or the run has broken a promise to it. */

@@ -100,6 +100,11 @@ static void add_own_figure(struct text *t, const struct poor_service *s) {
         text_add(t, "does not reach its end");
         return;
     }
+    if (s->benchmark == BENCHMARK_WRITES && s->figure == FIGURE_UNSERVED &&
+        s->run->figures[FIGURE_UNSERVED] == 100 * (uint64_t)s->run->refused) {
+        text_add(t, "shows that it refuses %u of %u writes", s->run->refused, s->run->requests);
+        return;
+    }
     text_add(t, s->figure >= FIGURE_ELECTIONS ? "has " : "takes ");
     add_amount(t, s->figure, (double)s->run->figures[s->figure]);
     const bool is_one = s->figure >= FIGURE_ELECTIONS && s->run->figures[s->figure] == 100;

@@ -23,7 +23,8 @@
 
 static const struct benchmark_activity activities[BENCHMARK_ACTIVITY_COUNT] = {
     {"writes", "The leader commits one command after another, and then several at once", 0, .has_fast_links = true,
-     .steps = {{24, WRITE("n1", "y=$")}, {4, PROPOSE("n1", "z=$")}, {4, AWAIT_WRITE("z=$")}}},
+     .steps = {{24, WRITE("n1", "y=$")}, {4, PROPOSE("n1", "z=$")}, {4, AWAIT_WRITE("z=$")}},
+     .refusals = 4},
 
     {"reads", "The leader serves one read after another, and then several at once", 1, .has_fast_links = true,
      .needs = "a leader that serves reads", .probe = SET_UP_READ("n1"),

@@ -47,6 +47,7 @@ struct benchmark_activity {
 
     /* What it may cost any Raft, even in a healthy cluster (service.c). */
     uint32_t elections;
+    uint32_t refusals; /* So many requests arrive at once, and may be refused; 0: any may be. */
     uint32_t timeouts; /* Its time varies by so many of the longest election timeouts. */
     /* It is no more work than so many writes in a row; 0: it cannot be compared with them. */
     uint32_t round_trips;

@@ -105,12 +105,13 @@ static double limit_under_condition(const struct service_comparison *c) {
     }
 }
 
-/* A healthy cluster may refuse requests that arrive at once, and may batch them by its own timer. But it answers each, keeps its
- * leader, and needs no longer for a round trip than a write does. Only the last of these has a reference. */
+/* A healthy cluster may refuse requests that arrive at once, and may batch them by its own timer. But it answers each, accepts
+ * one write after another, keeps its leader, and needs no longer for a round trip than a write does. Only the last of these has a reference. */
 static double limit_when_healthy(const struct service_comparison *c) {
     const struct benchmark_activity *activity = c->activity;
     if (c->figure == FIGURE_ELECTIONS) return 100 * activity->elections;
     if (c->figure == FIGURE_UNANSWERED) return c->run->figures[FIGURE_UNSERVED] > 0 ? 0 : INFINITY;
+    if (c->figure == FIGURE_UNSERVED && activity->refusals > 0) return 100 * activity->refusals;
     if (c->figure != FIGURE_TIME || activity->round_trips == 0) return INFINITY;
     /* The writes have fast links, without which they would take three times as long. */
     const double write_us = (double)c->reference->figures[FIGURE_TIME] / c->reference->requests *
@@ -165,8 +166,10 @@ bool service_run_cells(const struct campaign *c, struct benchmark benchmarks[BEN
     return benchmarks_run(c, benchmarks);
 }
 
+/* Every activity needs writes, so the other cells say nothing about a cluster that does not serve them. */
 static bool is_explained(const struct service_result *found, size_t cell) {
     for (const struct poor_service *s = found->poor; s < found->poor + found->count; s++) {
+        if (s->benchmark == BENCHMARK_WRITES && s->figure == FIGURE_UNSERVED) return true;
         const bool is_related =
             benchmark_condition(s->benchmark)->symptom == benchmark_condition(cell)->symptom;
         if (benchmark_healthy(s->benchmark) == benchmark_healthy(cell) ||

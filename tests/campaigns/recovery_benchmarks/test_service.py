@@ -66,6 +66,11 @@ def test_a_scenario_that_cannot_be_saved_is_mentioned(sim):
     assert warning.endswith("; its scenario could not be saved")
 
 
+def test_refused_writes_are_the_only_warning(sim):
+    warning, = warnings(sim, "limits_rate")
+    assert re.match(r"a healthy cluster serves badly: the benchmark writes shows that it refuses 16 of 28 writes; replay it: ", warning)
+
+
 def test_forgotten_requests_are_counted(sim):
     assert [re.search(r"benchmark (.*); replay it", text)[1] for text in warnings(sim, "one_request")] == [
         "follower-writes has 3 unanswered requests", "follower-reads has 3 unanswered requests"]
