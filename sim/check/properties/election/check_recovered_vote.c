@@ -52,7 +52,10 @@ void check_recovered_vote_step(struct checks *k, const struct observation *o) {
     check_term(k, o);
     if (o->after->vote == 0) return;
     struct vote_history *votes = &k->nodes[o->node].votes;
-    if (votes->recovered_term != o->after->term) votes->compared_log = votes->crashed_log;
+    if (votes->recovered_term != o->after->term) {
+        votes->compared_log = votes->crashed_log;
+        votes->may_have_cast = unseen_may_have_stood(k, o->after->vote, o->after->term);
+    }
     votes->recovered_term = o->after->term;
     check_stored_vote(k, o);
 }

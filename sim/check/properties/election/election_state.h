@@ -38,6 +38,8 @@ struct vote_history {
     struct log_key crashed_log;  /* Its log in the last view before its last crash. */
     uint64_t recovered_term;     /* The last term whose vote a start was the first to show, */
     struct log_key compared_log; /* and `crashed_log` at that start. */
+    bool
+        may_have_cast; /* For evidence: the candidate of that vote may have asked before that start. */
 };
 
 #endif

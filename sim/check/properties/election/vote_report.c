@@ -6,11 +6,16 @@
 #include "check/rules/evidence/consequence.h"
 #include "check/rules/evidence/history_cite.h"
 
-/* The vote that the node has recovered is probably its last one for that candidate. */
+/* A vote that the node cannot have cast in this term is probably its last one for that candidate. */
 static void cite_recovered_vote(struct checks *k, node_id voter, node_id candidate, uint64_t term) {
     const struct history_event *vote = history_last_vote(k, voter, candidate, term - 1);
+    const struct vote_history *votes = &k->nodes[voter].votes;
     history_cite(k, voter, vote);
     history_cite_restart(k, voter, 0);
+    if (votes->recovered_term != term) return;
+    if (votes->may_have_cast)
+        check_cite(&k->found, 0, voter, "n%u may have cast that vote just before its crash", voter);
+    else check_clue(&k->found, CLUE_CARRIED_VOTE, vote != nullptr);
 }
 
 void vote_report_stale_grant(struct checks *k, node_id voter, node_id candidate, uint64_t term) {
@@ -25,9 +30,10 @@ void vote_report_stale_grant(struct checks *k, node_id voter, node_id candidate,
 
 void vote_report_unasked(struct checks *k, const struct observation *o) {
     const struct node_view *v = o->after;
-    check_fail(
-        &k->found, MESSAGE_VOTE_NEVER_CAST, .node = o->node, .vote = v->vote, .term = v->term,
-        .reason = "its disk had held no vote in that term, and that node has not asked for one");
+    check_fail(&k->found, MESSAGE_VOTE_NEVER_CAST, .node = o->node, .vote = v->vote,
+               .term = v->term, .is_observed = true,
+               .reason =
+                   "its disk had held no vote in that term, and that node has not asked for one");
     cite_recovered_vote(k, o->node, v->vote, v->term);
     history_cite_state(k, v->vote);
 }

@@ -73,6 +73,10 @@ static const struct pairs up_to_date[] = {
      "vote-once/vote-never-cast", LEGAL,
      "level 3; elect n1; n12: append 1, store; n3: term 2, vote n3, store; [|n3: block]; n2 restart: term 2, vote n3, store; "
      "n2: grant n3"},
+    {"If the candidate has stood before the restart, the crash may have hidden a vote that was cast.",
+     "vote-once/vote-never-cast + may have cast that vote", "vote-once/vote-never-cast - may have cast that vote",
+     "level 3; elect n1; n12: append 1, store; [n3: term 2, vote n3, store; n2 restart: term 2, vote n3, store|"
+     "n2 restart: term 2, vote n3, store; n3: term 2, vote n3, store]; n2: grant n3"},
     {"That holds only in the candidate's present election, and until the voter has an entry of the term.",
      "vote-once/vote-never-cast", LEGAL,
      "level 3; elect n1; n12: append 1, store; n3: term 2, vote n3, store; [|n3: term 3, vote n3, store]; "
