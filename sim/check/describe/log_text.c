@@ -99,7 +99,7 @@ static void add_abridged(const char *text, struct text *out) {
 static void add_command(const struct operation_names *names, uint64_t command, struct text *out) {
     const char *name = operation_name(names, command);
     if (name != nullptr) add_abridged(name, out);
-    else if (client_of(command) == UINT16_MAX) text_add(out, "command"); /* Unnamed, of `start`. */
+    else if (client_of(command) == CLIENT_PRELOADED) text_add(out, "command");
     else text_add(out, "c%u.%llu", client_of(command), (ull)number_of(command));
 }
 

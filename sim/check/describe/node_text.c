@@ -5,15 +5,49 @@
 
 #include "base/common/node_set.h"
 #include "base/common/text.h"
+#include "cluster/world/command.h"
+
+/* One line of evidence has room for two lists of this length. */
+constexpr size_t NODE_LIST_LENGTH_MAX = 100;
+
+static void add_node_ranges(struct text *t, node_set set) {
+    constexpr size_t ROOM = sizeof ", n10..n20 and 10 others";
+    while (set != 0 && t->length + ROOM <= NODE_LIST_LENGTH_MAX) {
+        const node_id first = node_set_first(set);
+        node_id last = first;
+        while (last < NODE_MAX && node_set_has(set, last + 1)) last++;
+        set &= ~node_set_up_to(last);
+        text_add(t, "%sn%u", t->length == 0 ? "" : set == 0 ? " and " : ", ", first);
+        if (last > first) text_add(t, "..n%u", last);
+    }
+    const uint32_t rest = node_set_count(set);
+    if (rest > 0) text_add(t, " and %u other%s", rest, rest == 1 ? "" : "s");
+}
 
 struct node_text nodes_text(node_set set) {
     struct node_text out;
     struct text t = text_begin(out.text, sizeof out.text);
     if (set == 0) text_add(&t, "none");
+    node_set rest = set;
     FOR_EACH_NODE (id, set) {
-        set &= ~node_bit(id);
-        text_add(&t, "%sn%u", t.length == 0 ? "" : set == 0 ? " and " : ", ", id);
+        rest &= ~node_bit(id);
+        text_add(&t, "%sn%u", t.length == 0 ? "" : rest == 0 ? " and " : ", ", id);
     }
+    if (t.length <= NODE_LIST_LENGTH_MAX) return out;
+    t = text_begin(out.text, sizeof out.text);
+    add_node_ranges(&t, set);
+    return out;
+}
+
+struct node_text unnamed_text(uint64_t operation) {
+    struct node_text out;
+    struct text t = text_begin(out.text, sizeof out.text);
+    const unsigned long long number = number_of(operation);
+    if (client_of(operation) != CLIENT_PRELOADED)
+        text_add(&t, "c%u.%llu", client_of(operation), number);
+    else
+        text_add(&t, "%llu/%llu", number >> PRELOADED_INDEX_BITS,
+                 number % (1 << PRELOADED_INDEX_BITS));
     return out;
 }
 

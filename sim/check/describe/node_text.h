@@ -13,8 +13,10 @@ struct node_text {
     char text[128]; /* A longer text is cut off. */
 };
 
-/* "n1, n2 and n3", or "none". */
+/* "n1, n2 and n3", or "none". A long list has ranges, and may end early: "n1..n9, n11 and 20 others". */
 struct node_text nodes_text(node_set set);
+/* An operation without a name: "c1.3", or "2/7" for the entry that the statement `start` writes like that. */
+struct node_text unnamed_text(uint64_t operation);
 /* "a vote for n2", or "no vote". */
 struct node_text vote_text(node_id vote);
 /* "{voters n1 n2 n3, outgoing n1 n2, learners n4}", or "{}". */

@@ -11,6 +11,7 @@
 #include "describe.h"
 #include "node/catalog/node_pair.h"
 #include "node/machine/request.h"
+#include "node_text.h"
 
 typedef unsigned long long ull; /* For printf. */
 
@@ -221,11 +222,7 @@ static void add_range(struct list *l, const char *word, uint64_t first, uint64_t
 
 static void add_performed_command(struct list *l, const char *word, uint64_t command) {
     const char *name = operation_name(l->names, command);
-    if (name != nullptr) {
-        ADD(l, "%s %s", word, name);
-        return;
-    }
-    ADD(l, "%s c%u.%llu", word, client_of(command), (ull)number_of(command));
+    ADD(l, "%s %s", word, name != nullptr ? name : unnamed_text(command).text);
 }
 
 /* False: the crash has left the disk as the node saw it, and durable. */

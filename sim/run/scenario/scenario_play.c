@@ -356,7 +356,7 @@ static struct node_entry entry_of(struct player *p, const struct scenario_item *
         entry.command = client_history_begin_with(&p->history, p->scenario, item);
         player_name(p, entry.command, item->name);
     } else {
-        entry.command = (uint64_t)UINT16_MAX << 48 | item->term << 24 | index;
+        entry.command = command_preloaded(item->term, index);
     }
     return entry;
 }
