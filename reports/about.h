@@ -5,6 +5,7 @@
 #include <stdint.h>
 
 #include "base/common/violation.h"
+#include "check/describe/passed_warnings.h"
 #include "node/machine/replicas.h"
 
 /* Texts are borrowed; nullptr or empty: there is none. */
@@ -23,6 +24,9 @@ struct report_about {
     char cause[512];       /* The line that the terminal prints about its cause. */
     char observation[512]; /* The one about the variant of a stall. */
     struct violation violation;
+    char search[512]; /* What raftsim has seen after a suspect. */
+    struct cited_warnings warnings;
+    const char *warning_causes[PASSED_WARNINGS_MAX]; /* The usual cause of each; may be nullptr. */
     uint32_t crashed_node; /* The node in whose call the process died or hung, or 0. */
     char waits[4096];      /* Lines: what a run that has stalled waits for. */
     char backtrace[8192];  /* Lines: those of a panic. */

@@ -64,9 +64,9 @@ static void write_block(FILE *out, const char *name, const char *text) {
     fputs("</pre>\n", out);
 }
 
-static void write_evidence(FILE *out, const struct violation *v) {
+static void write_evidence(FILE *out, const char *heading, const struct violation *v) {
     if (v->evidence_count == 0) return;
-    fputs("<p>Why the run failed:<ol>", out);
+    fprintf(out, "<p>%s<ol>", heading);
     for (uint32_t i = 0; i < v->evidence_count; i++) {
         char line[EVIDENCE_TEXT_SIZE + EVIDENCE_LABEL_SIZE];
         struct text t = text_begin(line, sizeof line);
@@ -79,6 +79,21 @@ static void write_evidence(FILE *out, const struct violation *v) {
         page_add_html(out, line);
     }
     fputs("</ol>\n", out);
+}
+
+static void write_warnings(FILE *out, const struct report_about *a) {
+    for (uint32_t i = 0; i < a->warnings.list.count; i++) {
+        const struct violation v = cited_warning(&a->warnings, i);
+        fprintf(out, "<p>An earlier step that may explain it: step %llu: suspect ",
+                (unsigned long long)v.step);
+        page_add_html(out, a->warnings.list.items[i].signature);
+        fputs(": ", out);
+        page_add_html(out, v.text);
+        write_evidence(out, "Why it is a suspect:", &v);
+        if (a->warning_causes[i] == nullptr) continue;
+        fputs("<p>Its usual cause: ", out);
+        page_add_html(out, a->warning_causes[i]);
+    }
 }
 
 static void write_summary(FILE *out, const struct page_run *run) {
@@ -101,10 +116,10 @@ static void write_summary(FILE *out, const struct page_run *run) {
     page_add_html(out, a->cause);
     write_block(out, "Reproduce:", a->replay);
     write_block(out, "In the directory:", a->directory);
-    write_evidence(out, &a->violation);
-    const struct harm_line harm = violation_harm_line(&a->violation);
-    if (harm.text[0] != 0) fputs("<p>", out);
-    page_add_html(out, harm.text);
+    write_evidence(out, "Why the run failed:", &a->violation);
+    if (a->search[0] != 0) fputs("<p>", out);
+    page_add_html(out, a->search);
+    write_warnings(out, a);
     write_block(out, "Waiting for:", a->waits);
     write_block(out, "Last log lines:", a->log_lines);
     write_block(out, "Backtrace:", a->backtrace);
@@ -133,13 +148,7 @@ static void write_evidence_details(struct json_writer *w, const struct violation
     json_close(w);
 }
 
-static void write_violation(struct json_writer *w, const struct violation *v) {
-    put_text(w, "section", v->is_found ? check_table[v->check].section : nullptr);
-    put_text(w, "holds", v->is_found ? check_table[v->check].holds : nullptr);
-    json_begin_object(w, "violation");
-    put_text(w, "message", v->is_found ? message_table[v->message].id : nullptr);
-    violation_put_fields(w, "fields", v);
-    violation_put_nodes(w, "nodes", v);
+static void write_shown_evidence(struct json_writer *w, const struct violation *v) {
     struct violation shown = *v;
     shown.evidence_count = 0;
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
@@ -147,8 +156,29 @@ static void write_violation(struct json_writer *w, const struct violation *v) {
     violation_put_evidence(w, "evidence", &shown);
     write_evidence_details(w, &shown);
     json_put_uint(w, "step", v->step);
-    json_put_uint(w, "harmStep", v->harm.kind != HARM_NONE ? v->harm.step : 0);
-    put_text(w, "harm", violation_harm_line(v).text);
+}
+
+static void write_violation(struct json_writer *w, const struct report_about *a) {
+    const struct violation *v = &a->violation;
+    put_text(w, "section", v->is_found ? check_table[v->check].section : nullptr);
+    put_text(w, "holds", v->is_found ? check_table[v->check].holds : nullptr);
+    put_text(w, "search", a->search);
+    json_begin_object(w, "violation");
+    put_text(w, "message", v->is_found ? message_table[v->message].id : nullptr);
+    violation_put_fields(w, "fields", v);
+    violation_put_nodes(w, "nodes", v);
+    write_shown_evidence(w, v);
+    json_close(w);
+    json_begin_array(w, "warnings");
+    for (uint32_t i = 0; i < a->warnings.list.count; i++) {
+        const struct violation warning = cited_warning(&a->warnings, i);
+        json_begin_object(w, nullptr);
+        put_text(w, "signature", a->warnings.list.items[i].signature);
+        put_text(w, "text", warning.text);
+        put_text(w, "cause", a->warning_causes[i]);
+        write_shown_evidence(w, &warning);
+        json_close(w);
+    }
     json_close(w);
 }
 
@@ -200,7 +230,7 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     put_text(w, "waits", a->waits);
     put_text(w, "backtrace", a->backtrace);
     put_text(w, "check", a->check);
-    write_violation(w, &a->violation);
+    write_violation(w, a);
     write_machines(w, a->machines);
     write_store_crashes(w, a->machines);
     if (a->is_of_finding) json_put_bool(w, "isOfFinding", true);

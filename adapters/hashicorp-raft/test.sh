@@ -53,7 +53,7 @@ expect 1 '--known file: monotonic/term-decreased' run --node "$production" --kno
     --check all,monotonic
 patch_adapter unsynced-bolt "copy/adapters/$name"
 "copy/adapters/$name/build.sh" unsynced.so --version production
-expect 1 'violation promise-durable' run --node ./unsynced.so --seeds 1..100 --profile calm --check all,promise-durable --no-shrink
+expect 1 'suspect promise-durable' run --node ./unsynced.so --seeds 1..100 --profile calm --check all,promise-durable --no-shrink
 
 # A scenario in which no check fires expects the correct behaviour, and names the release with the fix.
 for directory in "$here"/findings/*/; do

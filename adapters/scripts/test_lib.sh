@@ -33,12 +33,17 @@ expect() {
 # reproduces NODE SCENARIO... - each scenario reproduces its finding.
 reproduces() { "$here/../scripts/findings.sh" "$raftsim" "$@"; }
 
-# known_bugs CONCLUSIVE [ID...] - that many scenarios of known bugs give a verdict, and those with these ids reproduce their bug.
+# known_bugs CONCLUSIVE [ID...] - that many scenarios of known bugs give a verdict, and those with these ids show their bug, as a
+# violation or as a suspect.
 known_bugs() {
     _conclusive=$1
     shift
-    expect $(($# > 0)) "known bugs: $# reproduced, $((_conclusive - $#)) not reproduced" check-node --known-bugs "$node"
-    for _id; do grep -q "reproduce: .*/$_id-" out || fail "the known bug $_id is not reproduced"; done
+    "$raftsim" check-node --known-bugs "$node" >out 2>&1 && _status=0 || _status=$?
+    _counts=$(grep -m 1 "known bugs: .*, $((_conclusive - $#)) not reproduced" out) || { tail -n 60 out; fail "other known bugs are reproduced"; }
+    echo "$_counts"
+    if grep -qE '(^ +|: )(violation|aborted) ' out; then _expected=1; else _expected=$((3 * ($# > 0))); fi
+    [ "$_status" -eq "$_expected" ] || fail "check-node --known-bugs: exit $_status, not $_expected"
+for _id; do grep -q "reproduce: .*/$_id-" out || fail "the known bug $_id is not reproduced"; done
 }
 
 # build_version VERSION - builds the adapter for another release, and prints the path of that node.

@@ -4,9 +4,12 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 
-# reproduces NODE - the scenario $name finds its bug in the node.
+# reproduces NODE - the scenario $name finds its bug in the node. If its rule is an early warning, that bug is only suspected.
 reproduces() {
-    expect_json 1 "map(select(.scenario | endswith(\"/$name\")) | .answer) == [\"HERE\"]" check-node --known-bugs "$1"
+    "$raftsim" check-node --known-bugs "$1" --format json >out 2>err
+    equal $? "$(query 'if any(.outcome == "violation" or .outcome == "aborted") then 1 else 3 end')" "the status of $1"
+    holds "map(select(.scenario | endswith(\"/$name\")) | .answer ==
+        (if .outcome == \"suspect\" or .warnings != [] then \"suspected\" else \"HERE\" end)) == [true]"
 }
 
 # Through host.h, a scenario is inconclusive only if it needs a capability that the core does not declare there.
@@ -51,8 +54,8 @@ for node in naive ./minimal.so ./callbacks.so; do
 done
 expect_json 0 "length == $count and all(.answer == \"not here\")" check-node --known-bugs raft
 
-# A violation before the decisive action is another bug, which fails the command.
-expect_json 1 'map(select(.scenario | contains("/P03-")))[0] | .answer == "cannot be told" and (.reason | contains("promise-durable"))' \
+# A failure before the decisive action is another bug, which fails the command.
+expect_json 3 'map(select(.scenario | contains("/P03-")))[0] | .answer == "cannot be told" and (.reason | contains("promise-durable"))' \
     check-node --known-bugs mutant:P01
 
 # So is a violation of another rule after it. The scenario of S02 enables the check of D05's bug.

@@ -29,7 +29,7 @@ function turnsOf(run) {
 // The clauses of sim/scenario/commenter.c.
 const SUMMARY_CLAUSES = ['(n\\d+ )+(leads term|commits up to|appl(y|ies) up to|compacts up to|restores the snapshot at) \\d+', 'n\\d+ steps down',
   'n\\d+ \\w+ its log from \\d+ on', '(n\\d+ (loses|has lost its)|reported as durable,) .*', '\\.\\.\\.',
-  '(after|includes|(fails|breaks the rule|harm|stall) at) steps? \\d+(, \\d+)*'];
+  '(after|includes|(fails|warning|breaks the rule|harm|stall) at) steps? \\d+(, \\d+)*'];
 const SUMMARY = new RegExp(`(^|; )((${SUMMARY_CLAUSES.join('|')})(, |; |$))+$`);
 
 const FAULT_LIST = /^(Faults in this scenario|The original run)\b/; // The shrinker writes this above the first statement.

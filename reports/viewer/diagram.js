@@ -630,11 +630,11 @@ class Diagram {
     pen.fillStyle = ink.wrong;
     pen.fillRect(0, y, this.width, 2);
     pen.font = `600 13px ${FONT}`;
-    const { check, outcome, text, violation } = this.run.about, left = this.rowLines > 1 ? 8 : this.textLeft;
+    const { check, outcome, text } = this.run.about, left = this.rowLines > 1 ? 8 : this.textLeft;
     pen.fillStyle = ink.paper;
     pen.fillRect(0, y + 2, this.width, this.visible); // The lanes end here.
     pen.fillStyle = ink.wrong;
-    pen.fillText(clip(pen, violation.harmStep ? violation.harm : `${check || outcome}: ${text}`, this.width - left - 10), left, y + 22);
+    pen.fillText(clip(pen, `${check || outcome}: ${text}`, this.width - left - 10), left, y + 22);
   }
 
   // The names of the nodes, with their state at the selected row, stay above the lanes.

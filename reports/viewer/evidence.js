@@ -39,9 +39,6 @@ function citedRow(run, { step, node, text }) {
 /** @param {Run} run */
 const isStall = run => run.about.check === 'progress';
 
-/** The header and the button "Failure" name this row. The run of an early warning continues past it to its harm. @param {Run} run */
-const failureRow = run => run.about.violation.harmStep ? Math.max(0, citedRow(run, { step: run.about.violation.step, node: 0, text: '' })) : run.lastRow;
-
 /** The other items are facts of the state. @param {Item} item */
 const hasPlace = item => item.step > 0 || BEFORE_FIRST_STEP.test(item.text);
 
@@ -53,17 +50,18 @@ function receivedIn(run, step) {
 
 /**
  * Returns the evidence that has a step, in time order. A panic, a breach of contract and a failure without such evidence also
- * cite the last event. If the run continues past an early warning, that step and its harm follow.
+ * cite the last event. The early warnings that the run has continued past are cited too, with their own evidence.
  * @param {Run} run @returns {Citation[]}
  */
 function citationsOf(run) {
-  /** @type {Item[]} */
-  const evidence = run.about.violation.evidence.filter(hasPlace)
-    .map((/** @type {Item} */ item) => ({ ...item, step: item.step ?? 0, text: item.text.replace(BEFORE_FIRST_STEP, '') }));
-  const { step: wrongStep, harmStep, harm } = run.about.violation;
-  /** @type {Item[]} */
-  const sequel = harmStep ? [{ step: wrongStep, node: 0, text: `The rule is broken: ${run.about.text}` }, { step: harmStep, node: 0, text: harm.replace(/ at step \d+/, '') }] : [];
-  const items = [...evidence, ...sequel].map(item => ({ ...item, row: citedRow(run, item) })), ofRule = items.filter(item => !item.isAside);
+  /** @param {Item[]} list */
+  const locate = list => list.filter(hasPlace).map(item => ({ ...item, step: item.step ?? 0, text: item.text.replace(BEFORE_FIRST_STEP, '') }))
+    .map(item => ({ ...item, row: citedRow(run, item) }));
+  const items = locate(run.about.violation.evidence), ofRule = items.filter(item => !item.isAside);
+  for (const { evidence, step, signature, text, cause } of run.about.warnings) {
+    const lines = [`An earlier step that may explain the failure: suspect ${signature}: ${text}`, ...cause ? [`Its usual cause: ${cause}`] : []];
+    items.push(...locate([...evidence, ...lines.map(line => ({ step, node: 0, text: line }))]));
+  }
   const lacksEnd = ofRule.length === 0 || (['panic', 'contract'].includes(run.about.check) && ofRule.every(item => item.step < run.step[run.lastRow]));
   if (lacksEnd && run.isBad && !isStall(run) && !run.about.check.startsWith('machine-')) {
     let row = run.lastRow;
@@ -77,7 +75,7 @@ function citationsOf(run) {
     const last = citations.at(-1);
     if (last?.step !== step || last.row !== row) citations.push({ number: citations.length + 1, step, node, row, texts: [], trigger: run.trigger(row), messages: [] });
     const citation = citations[citations.length - 1];
-    citation.texts.push(text);
+    if (!citation.texts.includes(text)) citation.texts.push(text);
     const isHandled = row >= 0 && (!node || run.node[row] === node) && (isAside ? LATE_PACKET.test(text) : !uncountedAction(text));
     const messages = [receivedStep ? receivedIn(run, receivedStep) : -1, ...isHandled ? [run.message[citation.trigger], run.message[row]] : []];
     citation.messages = [...new Set([...citation.messages, ...messages])].filter(message => message >= 0);
@@ -132,8 +130,7 @@ function evidenceCard(run, citations) {
   });
   const facts = run.about.violation.evidence.filter((/** @type {Item} */ item) => !hasPlace(item))
     .map((/** @type {Item} */ item) => make('li', {}, item.text));
-  const { harm, harmStep } = run.about.violation;
-  if (harm && !harmStep) facts.push(make('li', {}, harm));
+  if (run.about.search) facts.push(make('li', {}, run.about.search));
   return items.length + facts.length > 0 &&
     make('article', { id: 'evidence', class: 'whole' }, items.length > 0 && make('ol', {}, items), facts.length > 0 && make('ul', {}, facts));
 }

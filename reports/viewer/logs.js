@@ -123,7 +123,7 @@ class LogTable {
    * @param {LogView[]} now
    */
   compare(now) {
-    const { run, row, citations } = this, hasFailed = run.isBad && row >= failureRow(run), involved = involvedNodes(run);
+    const { run, row, citations } = this, hasFailed = run.isBad && row >= run.lastRow, involved = involvedNodes(run);
     const isCited = hasFailed || (run.isBad && citations.some(citation => citation.row === row)), asked = isCited ? indexInQuestion(run) : undefined;
     const isAboutLogs = isCited && (asked !== undefined || ['progress', 'panic', ''].includes(run.about.check));
     const earlier = isAboutLogs && hasFailed && !isStall(run) ? earlierViews(run, citations, now, asked) : [], all = [...earlier, ...now];

@@ -45,7 +45,7 @@ function goTo(row, isJump = false, isStill = false) {
 }
 
 function goToFailure() {
-  goTo(failureRow(page.run), true);
+  goTo(page.run.lastRow, true);
   if (page.run.isBad) byId('inspector').scrollTop = 0;
 }
 
@@ -173,7 +173,7 @@ function readAddress() {
 // A failure is shown where a correct node does otherwise, or where it breaks the rule, a stall at its repeating exchange, a story from its beginning.
 function startRow() {
   const exchange = isStall(page.run) ? page.citations.findLast(citation => citation.row >= 0) : undefined;
-  return page.parting?.row ?? exchange?.row ?? (page.run.isBad ? failureRow(page.run) : 0);
+  return page.parting?.row ?? exchange?.row ?? (page.run.isBad ? page.run.lastRow : 0);
 }
 
 // ---- what stands above ----
@@ -190,7 +190,7 @@ function showVerdict(run) {
   byId('verdict').className = isBad ? 'bad' : 'good';
   const section = about.section && !(about.isStore && about.section === 'host.h') ? ` (${about.section})` : ''; // A server never sees host.h.
   byId('outcome').textContent = about.check ? about.outcome.replace(/^violation |^stalled (?=progress)/, '') + section : about.outcome;
-  const row = failureRow(run);
+  const row = run.lastRow;
   byId('place').textContent = `at step ${run.step[row]}${run.hasTime ? `, ${run.seconds(row)} s` : ''}`;
   byId('sentence').textContent = headlineOf(run);
   byId('sentence').classList.toggle('long', headlineOf(run).length > 120);
@@ -242,7 +242,7 @@ function moveStory(direction) {
 
 function showPast() {
   // A failure is about all that its facts name, also where no message led from there.
-  const isFailure = page.run.isBad && [failureRow(page.run), page.run.lastRow].includes(page.row);
+  const isFailure = page.run.isBad && page.row === page.run.lastRow;
   const facts = [...isFailure ? document.querySelectorAll('#why [data-row]') : []].map(fact => Number(fact.dataset.row)).filter(row => row <= page.row);
   page.diagram.past = byId('past').checked ? pastOf(page.run, [page.row, ...facts]) : null;
   page.diagram.request();

@@ -46,7 +46,7 @@ function commandName(client, number) {
 class Run {
   constructor(about, columns) {
     this.about = about;
-    about.violation.evidence.forEach((item, i) => Object.assign(item, about.violation.evidenceDetails[i]));
+    for (const { evidence, evidenceDetails } of [about.violation, ...about.warnings]) evidence.forEach((item, i) => Object.assign(item, evidenceDetails[i]));
     /** @type {number} The columns count entries from 1, and the nodes from 1 + origin. */
     this.origin = about.indexOrigin ?? 0;
     const phrases = readPhrases(columns);

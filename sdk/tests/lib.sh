@@ -138,7 +138,7 @@ checks_reports() {
     if is_full; then passes_seeds 40; else passes_seeds 5; fi
     expect 0 'has lost n3' replay --node "$node" "$root/sdk/tests/events.scn" --trace
     prints 4503599627370497
-    expect 1 'violation committed-durability' replay --node "$node" "$root/sdk/tests/lost-entries.scn" --check all,committed-durability
+    expect 1 'suspect committed-durability' replay --node "$node" "$root/sdk/tests/lost-entries.scn" --check all,committed-durability
     expect 0 'options 7 4294967295' replay --node "$node" "$root/sdk/tests/options.scn" --trace
     VARIANT=option
     expect 1 'the option other is not declared' replay --node "$node" "$root/sdk/tests/options.scn"

@@ -32,7 +32,7 @@ compare 0 "$(with fixed) | any(.signature == \"promise-durable/elected-by-volati
 
 # The old bug comes first in every run, so the new one shows only because runs continue past it.
 new='["leader-completeness/vote-for-stale-log"]'
-compare 1 "($(with new) | map(.signature) == $new) and (findings | map(.signature) == $new) and
+compare 1 "($(with new) | map(.signature) == $new) and (findings | map(.found_after.signature) == $new) and
     (summary | .ended == \"finding\" and .runs == 128 and .failures > 1)" worse old --seeds 1..2000
 scenario=$(query finding.scenario) failures=$(query summary.failures)
 equal "$(echo raftsim-out/*.scn)" "$scenario" "the scenarios"
@@ -61,12 +61,12 @@ compare 1 "finding.kind == \"aborted\" and ($(with new) | length == 1)" after4 c
 set -- run --node ./worse.so --base ./old.so --steps 300 --nodes 3 --seeds 1..60 --keep-going
 command_exits 1 env GITHUB_STEP_SUMMARY=summary.md "$raftsim" "$@" --github --junit run.xml
 prints "::error title=violation leader-completeness" "base ./old.so, 60 seeds; signatures: "
-matches out '^new  +node +base +rule +seed$'
+matches out '^new  +verdict +node +base +rule +seed$'
 lacks out "old   "
 prints "(-v lists them)"
-matches out '^  leader-completeness/vote-for-stale-log\S* +[1-9][0-9]* +0 +[23]  [0-9]+$'
+matches out '^  leader-completeness/vote-for-stale-log\S* +suspect +[1-9][0-9]* +0 +[23]  [0-9]+$'
 has summary.md "### Comparison with the base"
-matches summary.md '^old  +node +base +rule +seed$'
+matches summary.md '^old  +verdict +node +base +rule +seed$'
 valid_junit run.xml
 has run.xml '<failure type="leader-completeness"'
 has run.xml '<skipped message="old finding in '
@@ -85,11 +85,11 @@ for i in 1 2; do
     mv out shard$i.json
 done
 expect_json 1 "($counts) == $whole and (findings | any(.check == \"leader-completeness\"))" merge shard1.json shard2.json shard1.json
-expect 1 "::error title=leader-completeness/" merge shard1.json shard2.json --github --junit merge.xml
+expect 1 "::error title=violation leader-completeness/" merge shard1.json shard2.json --github --junit merge.xml
 valid_junit merge.xml
 has merge.xml '<skipped message="old finding in '
 # Two findings of one seed are two test cases.
-jq -c '., (select(.type == "finding") | .signature = "leader-completeness/elected-without-entry" | .variant = null)' shard1.json >two.json
+jq -c '., (select(.type == "finding") | .signature = "election-safety/two-leaders" | .check = "election-safety" | .variant = null | del(.found_after))' shard1.json >two.json
 exits 1 merge two.json shard2.json --junit two.xml
 has two.xml ' (case '
 valid_junit two.xml

@@ -45,7 +45,7 @@ early=commit-quorum/too-few-copies@not-synced lost=leader-completeness/elected-w
 set -- run --node hosted:C15 --nodes 1 --check commit-quorum,leader-completeness
 echo 'commit-quorum/* | An early commit | | harmless' >known
 expect_json 1 "finding.signature == \"$lost\" and summary.continued > 0" "$@" --seeds 1..1500 --known known
-seed=$(query finding.seed) step=$(query finding.step) again=$(query finding.again)
+seed=$(query finding.seed) step=$(query finding.before_shrinking.step) again=$(query finding.again)
 saved=$(query finding.artefact) scenario=$(query finding.scenario)
 expect_json 1 "finding | .check == \"commit-quorum\" and .step < $step" "$@" --seed "$seed" --no-shrink --out first
 
@@ -64,7 +64,7 @@ expect_json 1 ".[0].signature == \"$lost\"" replay exported.scn --expect pass
 
 # The scenario of an entry passes the harmless findings of other entries, but not those that end a run.
 edit "$scenario" lost.scn '/^ignore /d'
-expect_json 1 '.[0].check == "commit-quorum"' replay lost.scn --expect pass
+expect_json 1 '.[0].warnings[0].signature == "commit-quorum/too-few-copies"' replay lost.scn --expect pass
 printf '%s\n' 'commit-quorum/* | An early commit | lost.scn | harmless' "$lost | An entry is lost | lost.scn" >known
 expect_json 0 'summary | .known == 1 and .continued == 1' "$@" --seed "$seed" --known known
 edit known fatal 's/ | harmless//'

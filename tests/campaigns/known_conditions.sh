@@ -20,10 +20,12 @@ accepts() {
     others=$(query "findings | map(select(.circumstances | $2 | not) | .seed)" all.json)
     count=$((all - $(echo "$others" | jq length)))
     if [ "$count" -eq 0 ] || [ "$count" -eq "$all" ]; then fail "'$1' holds in $count of $all findings"; fi
-    result="(findings | map(.seed)) == $others and summary.known_entries[\"$signature when $1\"].runs == $count"
+    pattern="$signature when $1"
     shift 2
-    expect_json 1 "$result" run "$@" --known known
-    expect_json 1 "$result" merge all.json --known known
+    # A campaign adds a finding, and an error, if a shrunk run misses the conditions.
+    expect_json 1 "(records(\"error\") | length) as \$other | (findings | map(.seed)) as \$seeds | \$seeds[:(\$seeds | length) - \$other] == $others and
+        summary.known_entries[\"$pattern\"].runs == $count" run "$@" --known known
+    expect_json 1 "(findings | map(.seed)) == $others and summary.known_entries[\"$pattern\"].runs == $count" merge all.json --known known
 }
 accepts 'voters=3' '.voters | any(. == 3)' "$@"
 accepts 'voters>=4, batch-max<=4' '(.voters | any(. >= 4)) and .settings["batch-max"] <= 4' "$@"
@@ -52,7 +54,7 @@ has merged.xml "the run had disk=records"
 # The results of earlier versions have no circumstances, so only an entry without conditions accepts them.
 jq -c 'del(.circumstances)' all.json >old.json
 echo "$signature | a bug | | when voters>=1" >known
-exits 0 merge all.json --known known
+expect 3 "no shard has shrunk a run" merge all.json --known known
 expect 1 "the circumstances of the run were not recorded" merge old.json --known known
 
 # The printed line has the conditions of the shrunk scenario. It accepts the finding and that scenario, but not the same signature from a

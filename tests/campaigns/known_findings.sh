@@ -79,7 +79,7 @@ cp out stale.json
 expect 2 "stale entry" merge stale.json
 # A new bug may be why the scenario passes, so its finding decides the exit code.
 expect 1 "stale entry" run --node hosted:M06 --no-shrink --known list/known --warnings-as-errors
-prints "violation configuration"
+prints "suspect configuration"
 
 # A scenario that fails in another way is a new finding, in every format and after a merge.
 printf 'vote-once/* | wrong | bug.scn\ncommit-quorum/* | all\nundecided | full\n' >list/known

@@ -34,7 +34,7 @@ cmp known expected || fail "the merge wrote other rates: $(cat known)"
 
 # Nothing is written from a campaign that is no fair sample.
 expect 3 "fewer than 16 runs" run "$@" --seeds 1..3 --known known --update-rates
-expect 1 "the campaign stopped at a finding" run --node hosted:P03 --no-shrink --known known --update-rates
+expect 3 "the campaign stopped at a finding" run --node hosted:P03 --no-shrink --known known --update-rates
 rejects "use it with 'merge'" run "$@" --known known --update-rates --shard 1/2
 rejects "--update-rates needs --known" run --update-rates
 cmp known expected || fail "the file was changed"
@@ -75,8 +75,8 @@ expect 3 "its rate 0/1000" run --node mutant:C10 --nodes 1 --steps 20 --seeds 1.
 set -- --node hosted:P03 --nodes 5 --seeds 1..20 --known known
 echo "promise-durable/* | only in large clusters | | when voters>=4 | rate 0/1000 --nodes 5" >known
 expect 1 "has another cause: see other/" run "$@" --out other
-prints "violation promise-durable" "needs 'voters>=4'"
-expect 1 "violation promise-durable" replay other/*.scn --expect pass
+prints "suspect promise-durable" "needs 'voters>=4'"
+expect 3 "suspect promise-durable" replay other/*-promise-durable.scn --expect pass
 # Without a condition to tell them apart, the user gets all the scenarios.
 echo "promise-durable/* | rare | | rate 0/1000 --nodes 5" >known
 expect 3 "Compare these shrunk runs with the known bug: same/" run "$@" --out same

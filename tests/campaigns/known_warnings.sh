@@ -24,7 +24,7 @@ echo 'promise-durable/* | rare | | rate 0/100' >known
 set -- "$@" --seeds "1..$seed" --known known
 expect 0 "warning: known:1: promise-durable/* accepted 1 run, although its rate is 0/100" "$@"
 scenario=$(sed -n 's/.*with the known bug: //p' out)
-expect 1 "violation promise-durable" replay "$scenario" --expect pass
+expect 3 "suspect promise-durable" replay "$scenario" --expect pass
 expect 3 "Its seed is $seed; shrink it with: " "$@" --no-shrink --warnings-as-errors
 command_exits 1 sh -c "$(sed -n 's/.*shrink it with: //p' err)"
 exits 0 "$@" --no-shrink --format json && mv out all.json

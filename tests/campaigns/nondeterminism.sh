@@ -112,7 +112,7 @@ reproduces 4 'the pool is exhausted'
 
 printf 'cluster 3\nrun 100ms\n' >open.scn
 FLAKY=count
-expect_json 4 '.[0] | .signature == "panic/panicked/stale" and (.text | endswith("the repetition of this run passed")) and
+expect_json 4 '.[0] | .original.signature == "panic/panicked/stale" and (.text | endswith("the repetition of this run passed")) and
     .nondeterminism.after == "1..5" and (has("trace") | not)' replay open.scn --node './flaky node.so' --seeds 1..20 -j 1
 reproduces 1 'the pool is exhausted'
 rm -r process-*

@@ -6,7 +6,7 @@
 require jq
 build_node variant fixed.so
 build_node hasty
-set -- run --node ./node.so --nodes 5 --steps 300 --profile calm --seeds 1..12 --recheck
+set -- run --node ./node.so --nodes 5 --steps 300 --profile calm --seeds 1..12 --recheck --check all,commit-quorum,election-safety
 
 # ---- a bug and its fix ----
 
@@ -33,7 +33,7 @@ printf '%s/* | accepted\n' election-safety commit-quorum leader-completeness pro
 expect 0 "0 no longer reproduce, 0 still failing, 1 skipped; continuing at seed $seed" "$@" --known known
 expect 1 "0 no longer reproduce, 1 still failing" "$@" --keep-going --no-shrink
 prints "seeds $seed..$((seed + 11)),"
-exits 1 run --node ./node.so --nodes 5 --steps 300 --profile calm --seeds "$seed..$((seed + 11))" --keep-going --no-shrink --format json
+exits 1 run --node ./node.so --nodes 5 --steps 300 --profile calm --check all,commit-quorum,election-safety --seeds "$seed..$((seed + 11))" --keep-going --no-shrink --format json
 equal "$(head -n 1 "$list")" "$(query 'findings[-1].seed')" "the last seed that failed, although it has no scenario"
 cp saved "$list"
 
@@ -58,7 +58,7 @@ cp fixed.so node.so
 # ---- other options, and a node that now rules out a fault ----
 
 expect 0 "seeds 1..12," "$@" --nodes 3
-expect 0 "seeds 1..12," "$@" --check election-safety
+expect 0 "seeds 1..12," "$@" --check all,-stability
 expect 0 "seeds 1..12," "$@" --out elsewhere
 printf 'cluster 3\nmode manual\ntimeout n1\nsettle\ncrash n1\nrestart n1\nsettle\n' >"$scenario"
 command_exits 0 env VARIANT="forgets no_crashes" "$raftsim" "$@"
@@ -96,7 +96,7 @@ rm "$list"
 # ---- an interrupt keeps the failures so far ----
 
 start "$raftsim" "$@" --seeds 1..1000000000 --keep-going --no-shrink
-wait_for grep -q '^violation' background.out
+wait_for grep -q '^suspect' background.out
 kill -TERM "$pid"
 ends_with 130
 matches "$list" '^[0-9]+$'

@@ -29,10 +29,10 @@ finds 3 progress ./fixed.so ./fixed.so
 # This build keeps its vote in another place on the disk.
 library "$root/examples/minimal/minimal.c" minimal.so
 build_node moved_vote new.so
-finds 1 vote-once ./minimal.so ./new.so
+finds 3 vote-once ./minimal.so ./new.so
 
 # The model checker tries an upgrade wherever a node may crash. This build forgets its vote when it starts.
-expect 1 "violation vote-once" explore --upgrade mutant:P02 --crashes 1 --proposals 0
+expect 1 "suspect vote-once/" explore --upgrade mutant:P02 --crashes 1 --proposals 0
 matches out "^ *upgrade n1"
 
 # Builds that cannot be combined.

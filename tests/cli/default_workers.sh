@@ -27,11 +27,10 @@ if [ "$(nproc)" -gt 1 ]; then
     ends_with 130
 fi
 
-for case in 3: 1:--known-bugs; do
-    option=${case#*:}
+for option in "" --known-bugs; do
     for jobs in 1 3; do
         # shellcheck disable=SC2086 # The option may be missing.
-        exits "${case%:*}" check-node hosted:P01 $option -j $jobs --format json
+        exits 3 check-node hosted:P01 $option -j $jobs --format json
         mv out with-$jobs
     done
     cmp with-1 with-3 || fail "check-node $option depends on the number of workers"

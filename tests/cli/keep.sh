@@ -8,8 +8,8 @@
 exits 1 run --node hosted:E03 --out found
 set -- found/*.scn
 finding=$1
-expect 0 'it fails until the bug is fixed, with vote-once/' keep "$finding"
-set -- scenarios/seed-*-vote-once.scn
+expect 0 'it fails until the bug is fixed, with election-safety/' keep "$finding"
+set -- scenarios/seed-*-election-safety.scn
 kept=$1
 prints "kept $kept"
 equal "$(tail -n 1 "$kept")" 'expect no violation' 'the last line'

@@ -7,10 +7,10 @@
 # A limit on the size of files stands for a full disk. Pipes are not subject to it.
 exits 1 run --node mutant:P01 --seeds 1..50 --out found
 (ulimit -f 1; "$raftsim" run --node mutant:P01 --seeds 1..50 --out found 2>&1; echo "exit $?") | cat >out
-has out "suspect promise-durable"
+has out "promise-durable/vote-not-durable"
 has out "File too large"
 has out "exit 5"
-expect 1 "violation promise-durable" replay found/*.run
+expect 1 "violation election-safety" replay found/*.run
 ! (ulimit -f 1; "$raftsim" list >limited 2>err) || fail "a full disk on standard output is not reported"
 
 # The JUnit file must not inherit the descriptor of a closed standard output.

@@ -34,15 +34,15 @@ expect 1 "last actions" "$@" -v
 prints "state:" "  logs:" "  rule: " "  saved run: "
 matches out "^  (before shrinking \(other node numbers\)|first found in): seed [0-9]+, "
 
-# The usual finding fits in 30 lines with its harm, and without the line that names the bug of a mutant. Four of these seven are enough, and
+# The usual finding fits in 40 lines with its warnings, and without the line that names the bug of a mutant. Four of these seven are enough, and
 # the last ones may take long to shrink.
 short=0
 for mutant in E01 E03 P01 P03 C14 R01 R10; do
     exits 1 run --node "hosted:$mutant" --nodes 3
     sed -n '/^violation/,/^  explain:/p' out | grep -vc '^  injected bug' >>lengths
-    [ "$(tail -n 1 lengths)" -gt 30 ] || [ $((short += 1)) -lt 4 ] || break
+    [ "$(tail -n 1 lengths)" -gt 40 ] || [ $((short += 1)) -lt 4 ] || break
 done
-[ "$short" -eq 4 ] || fail "most findings have more than 30 lines: $(xargs <lengths)"
+[ "$short" -eq 4 ] || fail "most findings have more than 40 lines: $(xargs <lengths)"
 
 expect 1 "reproduced the violation of state-machine-safety" replay a/b/*.scn
 ends_in "0 passed, 1 failed"

@@ -22,6 +22,8 @@ for file in "$latest"/lists/*; do
     topic=${file##*/}
     exits 0 list "$topic"
     names out >current
-    equal "$(names "$file" | comm -23 - current | xargs)" "" "the missing names of raftsim list $topic"
+    removed=
+    [ "$topic" != json ] || removed="harm harm_signature" # The changelog has the upgrade step.
+    equal "$(names "$file" | comm -23 - current | xargs)" "$removed" "the missing names of raftsim list $topic"
 done
 finish

@@ -98,7 +98,7 @@ expect 3 "nothing to shrink" shrink "$released/51d4a56/C01.run"
 
 # Saved runs with actions end as they did.
 for file in "$released/0.2.0/P01.run" "$released"/*/P03.run "$released"/*/fuzz.run; do
-    expect_json 1 'finding | .kind == "violation" and .check == "promise-durable"' replay "$file"
+    expect_json 3 'finding | .kind == "suspect" and .check == "promise-durable"' replay "$file"
 done
 expect 0 'kept "promise-durable/' shrink "$released/0.2.0/P03.run"
 expect 0 "reproduced the expected violation" replay "$released/3a06f157/P03.scn"

@@ -18,14 +18,18 @@ for name in vote commit sync; do
 done
 for kept in "$released"/*/kept; do
     exits 0 replay --node ./template.so "$kept"
-    expect 1 "violation leader-completeness" replay --node ./vote.so "$kept/vote.scn"
-    expect 1 "violation commit-quorum" replay --node ./commit.so "$kept/commit.scn"
-    expect 1 "violation promise-durable" replay --node ./sync.so "$kept/sync.scn" --check all,promise-durable
+    # Each ends at its early warning, or continues to a violation that lists it.
+    for case in vote:leader-completeness commit:commit-quorum; do
+        "$raftsim" replay --node "./${case%:*}.so" "$kept/${case%:*}.scn" >out 2>err
+        equal $? "$(grep -q '^  violation ' out && echo 1 || echo 3)" "the status of $kept/${case%:*}.scn"
+        prints "suspect ${case#*:}"
+    done
+    expect 1 "suspect promise-durable" replay --node ./sync.so "$kept/sync.scn" --check all,promise-durable
 done
 
 # The leader of commit.so breaks an early warning, whose harm the scenario shows.
 harm=$released/97df766b/harm
-expect 1 '"signature":"commit-quorum/old-term-entry"' replay "$harm/finding.run" --node ./commit.so --format json
+expect 3 '"signature":"commit-quorum/old-term-entry"' replay "$harm/finding.run" --node ./commit.so --format json
 expect 1 "leader-completeness/elected-without-entry" replay "$harm/finding.scn" --node ./commit.so --format json
 
 # This node is safe, so its finding is a suspect.

@@ -59,11 +59,11 @@ exits 0 replay $(sed 's/|.*//; s,^,f9b74b4/,' ordered | sort -u)
 # In this scenario `contact` fires before the expected `stability`. A check that never fires still fails the scenario, and
 # shrinking keeps the expected failure.
 file=f9b74b4/fuzz/mutants/scenarios/L01.scn
-expect 1 "violation contact" replay $file --expect pass
+expect 3 "suspect contact" replay $file --expect pass
 exits 0 replay $file --expect stability
 edit $file never.scn 's/^expect violation stability$/expect violation vote-once/'
-expect 1 "never.scn:15:1: liveness steady" replay never.scn
-matches out "violation contact .*vote-once did not fire"
+expect 3 "never.scn:15:1: liveness steady" replay never.scn
+matches out "suspect contact .*vote-once did not fire"
 expect 0 'kept "stability/' shrink $file
 
 # f9b74b4 accepted any heartbeat interval. If it is too long for a leader to stay, liveness is undecided, and not violated.
@@ -77,5 +77,5 @@ exits 0 run --seed 1 --steps 0 --profile mixed --set election-min=20000 --set sy
 echo "expect violation progress" >>400ms.scn
 exits 0 replay 400ms.scn
 printf 'node mutant:L01\nset heartbeat 140ms\ncalm steady\nexpect violation stability\n' >mutant.scn
-expect 1 "violation stability" replay mutant.scn --expect pass --check stability
+expect 1 "suspect stability" replay mutant.scn --expect pass --check stability
 finish

@@ -27,6 +27,6 @@ expect_json 0 "summary.digest == \"$digest\"" run --node hosted:raft+sync-first+
 # The saved run and the shrunk scenario name the node.
 search 20 '.check == "promise-durable"' --node hosted:P01+late-sends+forwards
 expect 1 "injected bug: a vote is sent before" run --node hosted:P01+late-sends+forwards --seed "$seed" --check promise-durable --out saved
-expect_json 1 'finding.check == "promise-durable"' replay saved/*.run
-expect_json 1 '.[0].node == "hosted:P01+late-sends+forwards"' replay saved/*.scn
+expect_json 3 'finding.check == "promise-durable"' replay saved/*.run
+expect_json 3 '.[0].node == "hosted:P01+late-sends+forwards"' replay saved/*.scn
 finish

@@ -30,7 +30,7 @@ finds() {
         QUERY=$1 node - | head -n 5 >titles
     has titles "$2"
 }
-finds --base "Campaigns and CI: In CI"
+finds --base "Campaigns and CI: Comparing with a base"
 finds "--keep-going shard" "Campaigns and CI: Many machines"
 finds hosted:P07 "Known findings"
 

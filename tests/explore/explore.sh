@@ -19,11 +19,11 @@ expect_json 0 "$result"' | .["damaged entries"] == 1 and .end == "every check he
 # States do not hold the history that these checks need, so a search with them alone would test nothing.
 expect 2 "cannot run these checks" explore --check read-quorum,leader-lease
 
-expect 1 "violation promise-durable" explore --node mutant:P01 -j 3 --out found -v
+expect 1 "violation election-safety" explore --node mutant:P01 -j 3 --out found -v
 prints "at depth 3"
 expect 3 "suspect promise-durable" replay found/P01-explored-promise-durable.scn --expect pass
 still_fails found/P01-explored-promise-durable.scn
-still_fails found/P01-explored-promise-durable-shrunk.scn
+still_fails found/P01-explored-election-safety.scn
 
 # A resumed search reaches what an uninterrupted one reaches.
 reached() {

@@ -91,8 +91,8 @@ target fuzz_actions "$idle"
 saved="raftsim-out/P03-fuzz-promise-durable"
 for input in "1 mutant:P03:$saved" "2 abc mutant:P03:$saved-2" "3 abc mutant:P03\n3..5:$saved-3"; do
     target fuzz_cluster "printf 'raftsim-bytes ${input%:*}\n' >\"\${prefix}crash-1\"" 'report crash-1'
-    expect 1 "replay ${input##*:}.run" fuzz --time 9s --no-shrink --node mutant:P03
-    expect 1 "violation promise-durable" replay "${input##*:}.run"
+    expect 1 "replay ${input##*:}.run" fuzz --time 9s --no-shrink --node mutant:P03 --check all,promise-durable
+    expect 3 "suspect promise-durable" replay "${input##*:}.run"
 done
 printf 'raftsim-bytes 3 abc raft\n5..3\n' >wrong
 expect 2 "wrong:2:1: expected a range of nodes" replay wrong
@@ -133,12 +133,12 @@ heartbeat n2
 settle
 calm
 END
-set -- fuzz --time 9s --node mutant:M06
+set -- fuzz --time 9s --node mutant:M06 --check all,configuration
 target fuzz_actions 'cp actions "${prefix}crash-2"' 'report crash-2'
-expect 1 "violation configuration" "$@"
+expect 1 "suspect configuration" "$@"
 prints "replay raftsim-out/M06-fuzz-configuration.scn --expect pass" "64 passed, 1 failed"
 lacks raftsim-out/M06-fuzz-configuration.scn restart
-expect 1 "violation configuration" replay raftsim-out/M06-fuzz-configuration.scn --expect pass
+expect 3 "suspect configuration" replay raftsim-out/M06-fuzz-configuration.scn --expect pass
 
 # After a known finding the fuzzer restarts, without the copy of that input in its corpus.
 echo "configuration/* | accepted" >known
@@ -152,7 +152,7 @@ expect 3 "inconclusive: every run ended in a known finding" "$@" --known known o
 echo "vote-once/* | another bug" >known
 cp actions old/actions/bad
 target fuzz_cluster "$pulse"
-expect 1 "violation configuration" "$@" --known known --no-shrink old
+expect 1 "suspect configuration" "$@" --known known --no-shrink old
 
 # Both the program and a real target test the conditions of an entry.
 echo "configuration/* | accepted | | when membership-change, voters>=2" >known
@@ -197,8 +197,8 @@ expect 130 " 0 failed, interrupted (" "$@"
 target fuzz_actions 'echo "$*" >lists' '[ ! -e twice ] || exit 0' '[ ! -e once ] || : >twice' ': >once' 'cp actions "${prefix}crash-4"' \
     'report crash-4'
 expect 1 "64 passed, 2 failed" "$@" --keep-going --no-shrink
-prints "failed: 2 x configuration/"
-equal "$(grep -c '^violation' out)" 1 "the reports"
+prints "failed: 2 x suspect configuration/"
+equal "$(grep -c '^suspect' out)" 1 "the reports"
 has lists "--accept=configuration/"
 equal "$(ls raftsim-out/corpus/mutant-M06/failing)" "" "the failing inputs"
 
@@ -210,16 +210,16 @@ target fuzz_actions 'echo "$*" >>starts' 'for i in 6 7; do cp actions "${prefix}
     'echo "raftsim-accepted 0 $(cat signature)"'
 sed -n 's/^raftsim-signature //p' err >signature
 expect 1 "64 passed, 3 failed" "$@" --keep-going --no-shrink
-equal "$(grep -c '^violation' out) $(grep -c -e --keep-going starts)" "1 1" "the reports and the starts"
+equal "$(grep -c '^suspect' out) $(grep -c -e --keep-going starts)" "1 1" "the reports and the starts"
 
 sed -i 's/mutant:M06/raft/' actions
 target fuzz_actions 'cp actions "${prefix}crash-4"' 'report crash-4'
-expect 1 "crash-4: not reproduced" fuzz --time 9s
+expect 4 "crash-4: not reproduced" fuzz --time 9s
 
 # The target's own report of a failure is kept if the replay passes.
 target fuzz_actions 'cp actions "${prefix}crash-5"' 'echo "vote-once: n2 votes twice"' 'echo "raftsim-signature vote-once/second-vote"' \
     'echo "raftsim-detail step 31: n2 voted for n1"' 'report crash-5'
-expect 1 "failed at this input with vote-once/second-vote, but its replay passed" fuzz --time 9s
+expect 4 "failed at this input with vote-once/second-vote, but its replay passed" fuzz --time 9s
 prints "vote-once: n2 votes twice" "step 31: n2 voted for n1" "in 8 new processes the replay was identical" "usual causes"
 
 # Each trial starts with an empty corpus and its own seed, and leaves no file and no process.

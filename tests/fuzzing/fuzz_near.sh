@@ -25,14 +25,14 @@ has results.xml 'tests="3" failures="1"' # The node also gets a warning, because
 # With one worker and a new corpus, the seed decides the search.
 for corpus in first second; do
     expect_json 1 'finding.start == "mine/timed.scn" and (finding.differences | length) > 0 and summary.seed == 0 and summary.failures == 1' \
-        fuzz -j 1 mine/timed.scn $corpus --node ./wrong.so --seed 0 --no-shrink
+        fuzz -j 1 mine/timed.scn $corpus --node ./wrong.so --seed 0 --no-shrink --check all,leader-completeness
     holds "(summary.corpus | startswith(\"$corpus/near-\")) and (summary | has(\"inputs\"))"
     query 'finding | [.differences, .digest]' >$corpus.json
 done
 cmp first.json second.json || fail "one seed gave two findings"
 
 # That scenario fails by itself, and names its node.
-expect 1 "found without any edit in: " fuzz -j 1 "$(query finding.scenario)" --no-shrink
+expect 1 "found without any edit in: " fuzz -j 1 "$(query finding.scenario)" --no-shrink --check all,leader-completeness
 
 # A crash of the node leaves a scenario too. This node aborts when it steps down.
 edit "$root/sdk/c/template/node.c" traps.c 's/if (was_leader) reset_timer(n)/if (was_leader) abort()/'
@@ -68,7 +68,9 @@ for check in election-safety log-matching; do
         'crash n2 before save nth 2 keep 1' 'timeout n2' 'restart n2' 'deliver n2 -> n1' | tee $check.scn >$check/actions/start
     expect 3 "suspect election-safety" fuzz -j 1 $check --node ./unusual.so --ignore vote-once/vote-changed --no-shrink
 done
-expect 1 "violation election-safety" fuzz -j 1 election-safety.scn --node ./unusual.so --ignore vote-once/vote-changed --no-shrink
+expect 3 "suspect election-safety" fuzz -j 1 election-safety.scn --node ./unusual.so --ignore vote-once/vote-changed --no-shrink
+"$raftsim" fuzz -j 1 log-matching.scn --node ./unusual.so --ignore vote-once/vote-changed --no-shrink --time 1s >out 2>err
+lacks out "found without any edit"
 
 expect 2 "missing.scn: No such file" fuzz missing.scn
 echo 'crash' >broken.scn

@@ -15,7 +15,7 @@ export GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY="$work/summary.md"
 exits 1 run --node mutant:P01 --nodes 3 --seeds 1..30 --keep-going
 prints "only the first finding of each signature is shown"
 equal "$(grep -c '^::error title=violation ' out)" "$(grep -cE '^ +[0-9]+ +[0-9]+  ' out)" "the number of annotations"
-matches out '^::error title=violation promise-durable%2C seed [0-9]+::step [0-9]+: .*%0A.* run --seed [0-9]+'
+matches out '^::error title=violation election-safety%2C seed [0-9]+::step [0-9]+: .*%0A.* run --seed [0-9]+'
 grep -A1 '^```mermaid$' summary.md | grep -q '^sequenceDiagram$' || fail "the summary has no diagram"
 [ $(($(grep -c '^```' summary.md) % 2)) -eq 0 ] || fail "a code block of the summary is not closed"
 

@@ -29,11 +29,14 @@ grep -E '^(kept|expect)' raftsim-out/*.scn >missed.scn
 collect 0 replay missed.scn --node raft
 grep -v '^expect no violation' raftsim-out/*.scn >fails.scn
 collect 1 replay fails.scn raftsim-out/*.scn
-collect 0 replay raftsim-out/*.run --check election-safety
+collect 0 replay raftsim-out/*.run --check log-matching
+collect 1 run --node mutant:P01 --seed "$seed" --check promise-durable --out named
+collect 1 run --node mutant:P01 --seed "$seed" --no-shrink --out unshrunk
+collect 1 replay named/*.scn --check promise-durable
 collect 0 check-node naive
 collect 0 check-node naive --known-bugs
 collect 3 check-node mutant:P01
-collect 1 check-node mutant:P01 --known-bugs
+collect 3 check-node mutant:P01 --known-bugs
 collect 0 check-node hosted:raft --propose --seeds 1..1 --level 0
 collect 0 check-machine kv
 collect 0 explore --timeouts 1 --proposals 0
@@ -46,10 +49,7 @@ for type in finding action error summary scenario held situation machine-test kn
         # Only the finding of a process that dies has these fields.
         [ $type != finding ] || printf '%s\n' signal exit at_node at_event assertion
         # tests/campaigns/nondeterminism.sh checks these.
-        case $type in
-        finding) printf '%s\n' original nondeterminism ;;
-        scenario) echo nondeterminism ;;
-        esac
+        case $type in finding | scenario) printf '%s\n' original nondeterminism ;; esac
         # These belong to a node of host.h, and tests/findings/hosted_findings checks them.
         case $type in
         finding | scenario) echo backtrace ;;
@@ -68,6 +68,7 @@ for type in finding action error summary scenario held situation machine-test kn
         [ $type != summary ] || echo decodes_messages # tests/executables/messages checks it.
         [ $type != finding ] || echo former_signatures # tests/threads/function_names.sh checks it.
         [ $type != finding ] || echo node_options # tests/nodes/node_options checks it.
+        case $type in situation | known-bug) echo named ;; esac # They share the fields of a finding, but have no --check.
         [ $type != scenario ] || echo waits_for # Only a stall has it.
     } | sort -u | diff expected - || fail "the fields of $type: < is documented, > is printed"
 done

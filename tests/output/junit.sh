@@ -18,7 +18,7 @@ failed=$(query summary.failures)
 counts seeds.xml $((failed + 1)) "$failed" 0
 equal "$(grep -c '<failure type="promise-durable"' seeds.xml) $(grep -c 'name="seed=' seeds.xml)" "$failed $failed" "failed seeds"
 attached=$(sed -n 's/.*\[\[ATTACHMENT|\(.*\)\]\].*/\1/p' seeds.xml | head -n 1)
-exits 1 replay "$attached" --junit saved.xml
+exits 3 replay "$attached" --junit saved.xml
 counts saved.xml 1 1 0
 exits 2 run --nodes 9 --set spares=56 --junit setting.xml
 has setting.xml '<failure type="setting"'

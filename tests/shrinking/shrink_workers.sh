@@ -69,6 +69,6 @@ kill -INT "$(cat campaign)"
 ends_with 130
 has shrunk/*.scn 'Shrinking was interrupted'
 # The stopped worker has kept the shrinker from adding comments and the expectation, so the replay fails with the finding.
-expect 1 'violation promise-durable' replay shrunk/*.scn
+expect 3 'suspect promise-durable' replay shrunk/*.scn
 wait_for is_gone
 finish

@@ -88,19 +88,23 @@ named_runtimes() {
 # A warning that bypasses warning.h and the verdict would escape --warnings-as-errors. The exceptions only print those.
 stray_warnings() {
     grep -rnE --exclude-dir=tests --include='*.c' '"(raftsim: )?warning: ' sim fuzz reports |
-        grep -vE '^sim/(base/os/warning|app/output/(junit|results|report/campaign_record))\.c:'
+        grep -vE '^sim/(base/os/warning|app/output/(junit|text/text_printer|json/json_printer|report/campaign_record))\.c:'
 }
 
 # A printer shows the verdict, and decides nothing. It adds only its own errors, such as a file that it cannot write.
 deciding_printers() {
     grep -rnE --exclude-dir=tests 'differential_(decide|evidence)|claims_make|decision_make' sim/app
-    grep -rnE --exclude-dir=tests 'EXIT_(VIOLATED|UNREACHED|NONDETERMINISTIC)|exit_code_of|verdict_add_(failure|outcome)' sim/app/output sim/app/session \
-        sim/app/cli/main.c
+    grep -rnE --exclude-dir=tests 'EXIT_(VIOLATED|UNREACHED|NONDETERMINISTIC)|exit_code_of|verdict_add_(failure|outcome)' sim/app/output sim/app/cli/main.c
+}
+
+# A search hands its results to a printer, and knows neither the format nor -v. Only a trace is written while its run lasts.
+printing_searches() {
+    grep -rnE --exclude-dir=tests --include='*.[ch]' --exclude=tracing.c '\<(printf|puts|putchar)\(|[(,] *stdout\>|is_verbose|OUTPUT_JSON' sim/search
 }
 
 cd "$root"
 for rule in unqualified upward private cycles crowded namesakes from_examples counter_reads bypassed_facts named_runtimes stray_warnings \
-    deciding_printers; do
+    deciding_printers printing_searches; do
     found=$($rule || true)
     [ -z "$found" ] || { printf 'FAILED: the rule %s of %s:\n%s\n' "$rule" "$0" "$found"; exit 1; }
 done
@@ -139,7 +143,9 @@ finds named_runtimes sim/run/seed/run.c 'if (id == RUNTIME_GO) return;'
 finds named_runtimes sim/run/seed/phase.c 'if (node_facts(impl)->runtime > 2) return;'
 finds stray_warnings sim/run/seed/run.c 'fputs("raftsim: warning: a seed is slow\n", stderr);'
 finds deciding_printers sim/app/output/junit.c 'if (differential_decide(d, row).warns) return;'
-finds deciding_printers sim/app/session/replay_session.c 'return has_failed ? EXIT_VIOLATED : EXIT_PASSED;'
+finds deciding_printers sim/app/output/text/test_output.c 'return has_failed ? EXIT_VIOLATED : EXIT_PASSED;'
+finds printing_searches sim/search/judge/node_check.c 'if (o->is_verbose) run_more_benchmarks(c);'
+finds printing_searches sim/search/triage/triage.c 'output_line(stdout, "  ", f->origin);'
 seq -f tests/%g.c 60 | xargs touch
 finds crowded tests/61.c '' tests
 echo "the sources keep all rules of their structure"

@@ -62,7 +62,7 @@ def meets(finding: Record, condition: Condition) -> bool:
 
 def status_of(finding: Record) -> int:
     """Returns the exit status of a campaign with only this finding."""
-    return 3 if finding["kind"] in ("stalled", "suspect", "undecided") else 1
+    return 3 if finding["kind"] in ("stalled", "suspect", "undecided") and not finding.get("named") else 1
 
 
 @cache
@@ -144,5 +144,6 @@ class Simulator:
         assert finding["signature"] == found["signature"]
         assert finding.get("scenario"), f"raftsim run {options} --seed {found['seed']} has no scenario: {result.err}"
         replay = self.still_fails(shlex.quote(finding["scenario"]))
-        assert "reproduced the " + ("crash" if found["kind"] == "aborted" else f"violation of {found['check']}") in replay.text
+        words = {"aborted": "crash", "stalled": "stall"}.get(found["kind"], f"{found['kind']} of {found['check']}")
+        assert f"reproduced the {words}" in replay.text
         return self.work / finding["scenario"]

@@ -32,5 +32,5 @@ expect_json 0 "summary.runs == $seeds" run --node ./tokio.so --seeds "1..$seeds"
 digest=$(query summary.digest)
 has_same_digest ./tokio.so "$seeds"
 export BUG=sync
-expect 1 "violation promise-durable" run --node ./tokio.so --seeds 1..200 --steps 500 --no-shrink -j 1
+expect 1 "suspect promise-durable" run --check all,promise-durable --node ./tokio.so --seeds 1..200 --steps 500 --no-shrink -j 1
 finish

@@ -245,11 +245,12 @@ async function readHarm(harness) {
   const file = writeScenario(harness, 'harm', 'timeout n1\ntimeout n2\ndeliver n2 -> n3 vote\ncrash n3\nrestart n3\ndeliver n1 -> n3 vote\nsettle\n');
   const { page } = await firstScreen(harness, harness.report(file, '--node', 'mutant:P02'));
   await page.keyboard.press('End');
-  const harm = await selectedStep(page), place = await visibleText(page, '#place');
+  const last = await selectedStep(page), place = await visibleText(page, '#place');
+  await page.keyboard.press('Home');
   await page.locator('#to-violation').click();
-  harness.check(place === `at step ${await selectedStep(page)}` && await selectedStep(page) < harm && /n1 -> n3 vote/.test(await page.locator('#event .words').innerText()),
-    `the header and the button name the step that breaks the rule: ${place}`);
-  await harness.close(page, 'harm');
+  harness.check(place === `at step ${last}` && await selectedStep(page) === last, `the header and the button name the step of the failure: ${place}`);
+  harness.check(/suspect vote-once/.test(await page.locator('body').innerText()), 'the report lists the earlier warning');
+await harness.close(page, 'harm');
 }
 
 // n2 refuses a command, and n3 logs markup instead of committing.

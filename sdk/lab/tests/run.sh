@@ -175,7 +175,7 @@ prints "heartbeat 320ms" "log=log, commit=commitIndex"
 # Only a run without clients shows this bug. It is a stall or a disrupted leader, whichever comes first.
 rm -r buggy && solution buggy 2025 no-snapshots heartbeats
 "$raftsim" lab buggy/src -j 1 --seeds 1..1000 >out 2>err && fail "a leader without heartbeats passes"
-matches out '^(violation stability|stalled progress)'
+matches out '^(suspect stability|stalled progress)'
 still_fails "$(sed -n 's/^  scenario: *//p' out)"
 
 # fails TEXT EDITION PATCH... - a campaign has a finding with this text.

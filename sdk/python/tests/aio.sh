@@ -68,11 +68,11 @@ awaits syncs 0 "recovered [b'one'] 'two'" 'run 100ms' 'crash n1' 'restart n1'
 prints 'done'
 awaits half_done 0 passed 'check monotonic' 'run 100ms' 'expect term n1 1'
 awaits 'half_done job' 0 'the job int of' 'check monotonic' 'mode manual' 'stall n1 5ms nth 1' 'timer n1' 'timer n1' 'expect term n1 1'
-awaits 'half_done unlocked' 1 'violation monotonic' 'check monotonic' 'run 100ms'
+awaits 'half_done unlocked' 3 'suspect monotonic' 'check monotonic' 'run 100ms'
 # A finding doubts a status only if the stall has reached a job.
-awaits 'half_done unlocked job' 1 'violation monotonic' 'check monotonic' 'mode manual' 'stall n1 5ms nth 1' 'timer n1' 'timer n1'
+awaits 'half_done unlocked job' 3 'suspect monotonic' 'check monotonic' 'mode manual' 'stall n1 5ms nth 1' 'timer n1' 'timer n1'
 prints 'the status of n1' 'may have been delayed' 'defers_status()'
-awaits 'half_done unlocked sleep' 1 'violation monotonic' 'check monotonic' 'mode manual' 'stall n1 5ms nth 1' 'timer n1' 'timer n1'
+awaits 'half_done unlocked sleep' 3 'suspect monotonic' 'check monotonic' 'mode manual' 'stall n1 5ms nth 1' 'timer n1' 'timer n1'
 lacks out 'the status of n1'
 awaits idle 0 passed 'propose n1 "x=1"' 'open n1 s1' 'run 100ms' 'expect acknowledged "x=1"' 'read n1 r1' 'expect read r1 "x=1"' \
     'transfer n1 -> n2' 'expect refused transfer' 'shutdown n1' 'run 10ms' 'expect down n1'
@@ -83,4 +83,4 @@ export BUG=
 exits 0 run --node ./aio_raft.py --seeds "1..$(is_full && echo 15 || echo 3)" -j 1 --no-shrink --check-determinism
 if is_full; then exits 0 check-node ./aio_raft.py; fi
 BUG=sync
-expect 1 violation run --node ./aio_raft.py --seeds 1..200 -j 1 --no-shrink --check "$(all_checks)"
+expect 1 suspect run --node ./aio_raft.py --seeds 1..200 -j 1 --no-shrink --check "$(all_checks)"

@@ -22,7 +22,7 @@ exercise tasks 0 'Schedule(seed=42, stall_point=3, stall_us=5000)' 'cluster 1' '
     'shuffle n1 42' 'stall n1 5ms nth 3' 'timer n1' 'timer n1'
 prints 'Schedule(seed=0, stall_point=0, stall_us=0)'
 expect 3 'waits for a lock' run --node ./everything.py --nodes 1 --profile calm --check progress --seed 1 --steps 1 --no-shrink
-exercise promise 1 'sent a vote for n1 in term 7' 'cluster 2' 'check promise-durable' 'run 100ms'
+exercise promise 3 'sent a vote for n1 in term 7' 'cluster 2' 'check promise-durable' 'run 100ms'
 exercise match 0 passed 'cluster 2' 'check monotonic' 'run 100ms' 'expect match n1 -> n2 9'
 exercise clients 0 'serial 3' 'cluster 1' 'spare n2' 'run 100ms' 'open n1 s1' 'run 100ms' \
     'propose n1 "x=1" session s1 serial 3' 'run 100ms' \

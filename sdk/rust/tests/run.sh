@@ -55,7 +55,7 @@ expect 0 '20 passed' run --node "target/$target/debug/libnode.so" --seeds 1..20 
 lacks out 'preemption points'
 export BUG
 BUG=sync
-expect 1 'violation commit-quorum' "$@" --check all,commit-quorum
+expect 1 'suspect commit-quorum' "$@" --check all,commit-quorum
 BUG=panic
 expect 1 'the writer gives up (src/lib.rs:' "$@"
 # Without defers_status, the status waits for the lock, and is deferred all the same.

@@ -70,13 +70,15 @@ static int run_program(int argc, char **argv) {
     struct options options;
     keep_streams();
     if (!command_line_parse(&options, argc, argv) || !disable_exemption()) return EXIT_USAGE;
+    options.printing.options = &options.common;
+    options.common.printer = results_begin(options.printing);
     signal(SIGXFSZ, SIG_IGN); /* Writing to a file that may not grow then fails with an error. */
-    server_output_is_complete = options.common.has_trace || options.common.is_verbose;
+    server_output_is_complete = options.common.has_trace || options.printing.is_verbose;
     subprocess_adopt_orphans();
     enum exit_code code = run_command(&options);
     subprocess_await_orphans();
     if (code == EXIT_INTERNAL && os_error.number == OS_ERROR_DESCRIPTION) code = EXIT_USAGE;
-    results_complete(&options.common, code);
+    results_complete(code);
     const bool is_flushed = fflush(stdout) == 0;
     if (!is_flushed || ferror(stdout)) {
         const char *why = is_flushed ? "a write has failed; is the disk full?" : strerror(errno);

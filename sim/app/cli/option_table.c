@@ -328,7 +328,7 @@ static bool set_out(struct options *o, const char *value) {
 }
 
 static bool set_format(struct options *o, const char *value) {
-    o->common.format = strcmp(value, "json") == 0 ? OUTPUT_JSON : OUTPUT_TEXT;
+    o->printing.format = strcmp(value, "json") == 0 ? OUTPUT_JSON : OUTPUT_TEXT;
     return strcmp(value, "json") == 0 || strcmp(value, "text") == 0;
 }
 
@@ -489,7 +489,7 @@ const struct option_row option_table[] = {
            CUSTOM("A,B  all,-A", set_named_checks, a_check_list)),
     OPTION(CHECKS, "check", "check-node", "enable only the rules that assume no design",
            CUSTOM("paper", set_paper, "'paper'")),
-    OPTION(CHECKS, "ignore", "run replay fuzz check-node",
+    OPTION(CHECKS, "ignore", "run replay fuzz check-node shrink keep report",
            "continue past violations with this signature; may be repeated",
            CUSTOM("SIGNATURE", set_ignore, "one of 'raftsim list ignorable'"),
            .is_reproduced = true),
@@ -514,11 +514,10 @@ const struct option_row option_table[] = {
     OPTION(OUTPUT, "no-shrink", "run fuzz", "do not shrink findings or write their HTML reports",
            FLAG(common.no_shrink)),
     OPTION(OUTPUT, "coverage", "run merge",
-           "print the hits of each coverage point and each kind of run", FLAG(common.has_coverage)),
-    OPTION(CHECKS, "known", "run fuzz merge check-node",
+           "print the hits of each coverage point and each kind of run",
+           FLAG(printing.has_coverage)),
+    OPTION(CHECKS, "known", "run replay fuzz merge check-node keep report",
            "accept the findings that FILE lists as known", PATH(common.known)),
-    OPTION(CHECKS, "known", "replay",
-           "accept the findings that FILE lists in the campaign of kept tests", PATH(common.known)),
     OPTION(CHECKS, "known", "shrink",
            "do not shrink a new finding into one that FILE lists as known", PATH(common.known)),
     OPTION(CHECKS, "update-rates", "run merge", "write the measured rates into the file of --known",
@@ -528,11 +527,11 @@ const struct option_row option_table[] = {
            NUMBER("PERCENT", common.campaign.undecided_percent, 0, 100), .initial = 1),
     OPTION(DEBUGGING, "verbose", "run replay explore fuzz",
            "print the last actions and node states of a failure, and what is off",
-           FLAG(common.is_verbose), .letter = 'v'),
+           FLAG(printing.is_verbose), .letter = 'v'),
     OPTION(OUTPUT, "verbose", "merge", "print the digest, and the checks and faults that are off",
-           FLAG(common.is_verbose), .letter = 'v'),
+           FLAG(printing.is_verbose), .letter = 'v'),
     OPTION(OUTPUT, "verbose", "explain", "add the exemptions, and the causes in the MIT 6.5840 lab",
-           FLAG(common.is_verbose), .letter = 'v'),
+           FLAG(printing.is_verbose), .letter = 'v'),
     OPTION(OUTPUT, "sequences", "run", "also count coverage of event sequences (slower)",
            FLAG(common.campaign.has_sequences)),
     OPTION(CLUSTER, "node", "replay",
@@ -541,11 +540,11 @@ const struct option_row option_table[] = {
     OPTION(CHECKS, "expect", "replay",
            "replace a scenario's expectations: no check fails, or CHECK does",
            CUSTOM("pass, CHECK", set_expect, "pass or one of 'raftsim list checks'")),
-    OPTION(OUTPUT, "junit", "run fuzz replay merge", "also write the results as JUnit XML",
-           PATH(common.junit)),
-    OPTION(OUTPUT, "github", "run replay merge",
+    OPTION(OUTPUT, "junit", "run fuzz replay merge check-node",
+           "also write the results as JUnit XML", PATH(common.junit)),
+    OPTION(OUTPUT, "github", "run fuzz replay merge check-node",
            "annotate failures for GitHub Actions (default if GITHUB_ACTIONS=true)",
-           FLAG(common.is_github)),
+           FLAG(printing.is_github)),
     OPTION(CHECKS, "warnings-as-errors", "run merge replay fuzz check-node",
            "fail for any warning; notes fail nothing", FLAG(common.warnings_are_errors)),
     OPTION(OUTPUT, "quiet", "run replay detect explore fuzz", "print only failures and warnings",
@@ -625,7 +624,7 @@ const struct option_row option_table[] = {
            "try to reproduce the bugs reported in other Raft implementations",
            FLAG(common.campaign.has_known_bugs)),
     OPTION(DEBUGGING, "verbose", "check-node",
-           "print every test, and the checks and faults that are off", FLAG(common.is_verbose),
+           "print every test, and the checks and faults that are off", FLAG(printing.is_verbose),
            .letter = 'v'),
     OPTION(CHECKS, "propose", "check-node",
            "try the flags that need no code, and print the declaration", FLAG(proposes)),

@@ -2,6 +2,7 @@
 #ifndef OPTIONS_H
 #define OPTIONS_H
 
+#include "app/output/format.h"
 #include "search/campaign/job.h"
 #include "search/explore/explore.h"
 #include "search/triage/common_options.h"
@@ -23,6 +24,7 @@ struct options {
     bool is_help, is_version;
     bool is_brief; /* With is_help: the option was -h, and not --help. */
     struct common_options common;
+    struct printing printing;
     /* detect: the chosen ones of mutant_table; without any, all of them and the correct node. */
     bool has_mutants, mutants[MUTANTS_MAX];
     bool is_node_h;         /* detect: no mutant runs through host.h. */

@@ -46,14 +46,18 @@ void claims_print_unchecked(FILE *out, const struct claims *claims, bool is_verb
     if (has_details) fputs(claims->details, out);
 }
 
-void claims_print_notes(FILE *out, const struct verdict *v) {
-    for (size_t i = 0; i < v->note_count; i++) output_line(out, "note: ", v->notes[i]);
+void claims_print_notes(FILE *out, const struct verdict *v, bool is_verbose) {
+    for (size_t i = 0; i < v->note_count; i++) {
+        const struct verdict_note *n = &v->notes[i];
+        const char *text = is_verbose || n->brief == nullptr ? n->text : n->brief;
+        if (text[0] != 0) output_line(out, "note: ", text);
+    }
 }
 
 void claims_print(FILE *out, const struct verdict *v, bool is_verbose) {
     claims_print_held(out, &v->claims, is_verbose);
     claims_print_unchecked(out, &v->claims, is_verbose);
-    claims_print_notes(out, v);
+    claims_print_notes(out, v, is_verbose);
 }
 
 static void put_properties(struct json_writer *w, const char *key, const struct claims *claims,
@@ -83,6 +87,6 @@ void claims_put(struct json_writer *w, const struct verdict *v, const struct cas
         if (counts->decoded[i] > 0) json_put_uint(w, decoded_total_names[i], counts->decoded[i]);
     json_close(w);
     json_begin_array(w, "notes");
-    for (size_t i = 0; i < v->note_count; i++) json_put_string(w, nullptr, v->notes[i]);
+    for (size_t i = 0; i < v->note_count; i++) json_put_string(w, nullptr, v->notes[i].text);
     json_close(w);
 }

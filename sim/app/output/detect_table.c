@@ -1,9 +1,9 @@
 /* detect_table.c - prints one row per mutant and method, and counts the mutants found in every trial. */
 #include "detect_table.h"
 
+#include "app/output/text/last_line.h"
 #include "base/common/json_writer.h"
 #include "base/common/text.h"
-#include "last_line.h"
 #include "node/catalog/nodes.h"
 
 static const char *check_name(uint32_t check) {

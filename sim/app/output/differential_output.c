@@ -4,8 +4,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "app/output/text/benchmark_output.h"
 #include "base/os/terminal/output.h"
-#include "benchmark_output.h"
 #include "search/compare/differential_notices.h"
 
 /* Each status has a table. So have the old bugs that have become more frequent, whether or not they fail
@@ -74,14 +74,15 @@ static void print_table(FILE *out, const struct differential *d, int table, int 
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         if (!is_listed(row, lists_all) || table_of(row) != table) continue;
         if (!has_heading)
-            fprintf(out, "\n%-*s %8s %8s  rule  seed\n", width + 2, table_name(table), "node",
-                    "base");
+            fprintf(out, "\n%-*s %-9s %8s %8s  rule  seed\n", width + 2, table_name(table),
+                    "verdict", "node", "base");
         has_heading = true;
         fputs("  ", out);
         output_printable(out, row->signature);
-        fprintf(out, "%*s %8" PRIu64 " %8" PRIu64 "  %4d  %" PRIu64 "\n",
-                width - (int)strlen(row->signature), "", seed_counts_node(&row->all),
-                seed_counts_base(&row->all), (int)row->decision.rule, row->seed);
+        fprintf(out, "%*s %-9s %8" PRIu64 " %8" PRIu64 "  %4d  %" PRIu64 "\n",
+                width - (int)strlen(row->signature), "", outcome_kind_name(row->kind),
+                seed_counts_node(&row->all), seed_counts_base(&row->all), (int)row->decision.rule,
+                row->seed);
         print_evidence(out, row);
     }
 }

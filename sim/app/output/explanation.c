@@ -90,7 +90,7 @@ const char *explanation_message_design(enum message_id message) {
 }
 
 const char *explanation_of_class(enum message_id message) {
-    if (message_needs_harm(message))
+    if (message_warns_early(message))
         return "this is an early warning, whose rule assumes the usual design of Raft";
     switch (message_table[message].class) {
     case CLASS_EARLY_WARNING:

@@ -21,21 +21,6 @@ void advice_print_lines(enum wording wording, const char *heading, const char *l
     output_lines(stdout, heading, reworded);
 }
 
-void advice_print_evidence(enum wording wording, const struct violation *v, bool is_verbose) {
-    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
-        if (e->is_detail && !is_verbose) continue;
-        char line[OUTPUT_TEXT_MAX];
-        struct text t = text_begin(line, sizeof line);
-        evidence_add_line(&t, e);
-        advice_print_line(wording, "    ", line);
-        t = text_begin(line, sizeof line);
-        evidence_add_packet(&t, e);
-        if (t.length > 0) advice_print_line(wording, "      ", line);
-    }
-    const struct harm_line harm = violation_harm_line(v);
-    if (harm.text[0] != 0) advice_print_line(wording, "  ", harm.text);
-}
-
 const char *advice_cause(const struct violation *v) {
     const struct explanation *cause = explanation_cause(v);
     return cause != nullptr ? cause->text : nullptr;
@@ -101,7 +86,6 @@ static const char *safe_design(const struct violation *v) {
 
 /* Most findings are bugs, so an option without its condition would talk users out of them. A suspect always has one. */
 void advice_add_way_out(struct text *t, const struct violation *v) {
-    if (v->harm.kind != HARM_NONE) return;
     if (v->is_final) text_add(t, "whatever is ignored, the final requests must succeed");
     else if (explanation_design(v->variant) != nullptr)
         text_add(t, "if %s, run with --ignore %s" VARIANT_SEPARATOR "%s",
@@ -110,8 +94,9 @@ void advice_add_way_out(struct text *t, const struct violation *v) {
     else if (safe_design(v) != nullptr)
         text_add(t, "if %s, run with --ignore %s", safe_design(v),
                  message_signature(v->message).text);
-    else if (violation_is_unproved(v))
-        text_add(t, "if your design makes this step safe, run with --ignore %s",
+    else if (message_is_suspect(v->message))
+        text_add(t, "if your design %s, run with --ignore %s",
+                 message_warns_early(v->message) ? "makes this step safe" : "allows this",
                  message_signature(v->message).text);
 }
 
@@ -125,17 +110,17 @@ void advice_print_way_out(enum wording wording, const char *label, const struct 
 /* Nobody needs to be told why something matters that clients notice, such as an outage. */
 static bool is_noticed_by_clients(enum message_id message) {
     const struct check *check = &check_table[message_table[message].check];
-    if (message_needs_harm(message)) return false;
+    if (message_warns_early(message)) return false;
     return check->group == CHECK_GROUP_CLIENT ||
            ((check->traits & NEEDS_TIMING) && !message_has(message, IS_MINOR));
 }
 
-/* A harm says more than the class of the message, and a safe design has its own note. */
+/* A safe design has its own note. */
 static void print_class(const struct advice_context *advice, const struct violation *v) {
     const char *note = explanation_of_class(v->message);
-    if (v->harm.kind != HARM_NONE || note == nullptr || is_noticed_by_clients(v->message)) return;
+    if (advice->follows_warning || note == nullptr || is_noticed_by_clients(v->message)) return;
     if (explanation_design(v->variant) == nullptr) output_line(stdout, "  note: ", note);
-    if (!violation_is_unproved(v) || advice->wording == WORDING_LAB) return;
+    if (!advice->may_lead_to_harm || advice->wording == WORDING_LAB) return;
     if (advice->with_paper != nullptr)
         output_line(stdout, "  to search further, run: ", advice->with_paper);
     else puts("  to search further, run a campaign");
@@ -148,7 +133,8 @@ void advice_print_cause(const struct advice_context *advice, const struct violat
     const char *cause = advice_cause(v);
     print_observation(v);
     output_line(stdout, "  " CAUSE_LABEL, cause);
-    if (cause == nullptr || advice->is_verbose) output_line(stdout, "  rule: ", rule);
+    if ((cause == nullptr && !advice->follows_warning) || advice->is_verbose)
+        output_line(stdout, "  rule: ", rule);
     if (v->variant == VARIANT_VICTORY_EARLY)
         output_line(
             stdout, "  note: ",

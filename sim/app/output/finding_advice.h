@@ -11,8 +11,6 @@
 void advice_print_line(enum wording wording, const char *label, const char *text);
 void advice_print_lines(enum wording wording, const char *heading, const char *lines);
 
-/* Prints the evidence with its packets, as indented lines below the message. */
-void advice_print_evidence(enum wording wording, const struct violation *v, bool is_verbose);
 /* Prints the `log_lines` of a description, which may be nullptr or empty. The wording changes only the name
  * of the node before each line. */
 void advice_print_log_lines(enum wording wording, const char *lines);
@@ -25,6 +23,9 @@ struct advice_context {
     enum wording wording;
     const char *signature;
     const char *with_paper; /* As in struct finding. */
+    bool
+        follows_warning; /* The finding lists one, which says more than the class of its own message. */
+    bool may_lead_to_harm; /* See outcome_may_lead_to_harm(). */
     bool is_verbose;
 };
 /* Prints the usual cause of the finding, or else the rule that it has broken,

@@ -6,10 +6,15 @@
 #include <string.h>
 
 #include "app/output/report/report_events.h"
+#include "app/output/text/finding_output.h"
 #include "differential_output.h"
 #include "finding_advice.h"
+#include "finding_details.h"
 #include "run/scenario/scenario_file.h"
 #include "run/scenario/setup.h"
+#include "search/judge/shard_merge.h"
+#include "search/judge/summary.h"
+#include "search/triage/test.h"
 
 bool github_is_wanted(bool is_requested) {
     const char *actions = getenv("GITHUB_ACTIONS");
@@ -36,8 +41,8 @@ static void write_escaped(FILE *out, const char *text, bool is_property) {
 }
 
 /* GitHub reads both streams; with JSON, standard output is for another program. */
-static void annotate(enum output_format format, const struct annotation *a) {
-    FILE *out = format == OUTPUT_JSON ? stderr : stdout;
+static void annotate(const struct annotation *a) {
+    FILE *out = printing.format == OUTPUT_JSON ? stderr : stdout;
     /* A command must start a line, and a node may have left its last line unterminated. */
     fputs(a->is_warning ? "\n::warning " : "\n::error ", out);
     if (a->file != nullptr) {
@@ -102,15 +107,16 @@ static void draw_file(FILE *out, const char *path, const struct node_impl *impl)
 
 /* ---- failures ---- */
 
-/* The diagram and the scenario are those of the shrunk run, which numbers its nodes and steps anew. */
-static void add_failure(struct text *t, const struct finding *f) {
-    const struct signature *shrunk = f->shrunk.failure;
-    const struct violation *v = finding_violation(f);
-    const uint64_t step = shrunk != nullptr ? v->step : f->outcome.result.steps;
-    if (step != 0) text_add(t, "step %" PRIu64 ": ", step);
-    text_add(t, "%s", shrunk != nullptr ? shrunk->sentence : outcome_describe(&f->outcome).message);
-    finding_add_evidence(t, v);
-    if (advice_cause(v) != nullptr) text_add(t, "\n  " CAUSE_LABEL "%s", advice_cause(v));
+/* GitHub shows no more annotations per step than this. */
+constexpr int ANNOTATIONS_MAX = 10;
+
+static uint64_t shown_failures;
+
+static void add_details(struct text *t, const struct finding *f) {
+    const struct account run = finding_account(f);
+    finding_add_details(t, f, &run, true);
+    if (advice_cause(run.violation) != nullptr)
+        text_add(t, "\n" CAUSE_LABEL "%s", advice_cause(run.violation));
     if (finding_nondeterminism(f) != nullptr)
         nondeterminism_add_lines(t, finding_nondeterminism(f), "\n");
     if (f->again != nullptr) text_add(t, "\nreproduce: %s", f->again);
@@ -121,68 +127,90 @@ static void summarize_finding(const char *title, const char *words, const struct
     if (out == nullptr) return;
     fprintf(out, "\n### %s\n", title);
     write_block(out, "text", words);
-    if (f->scenario != nullptr) draw_file(out, f->scenario, f->impl);
+    if (f->scenario != nullptr) draw_file(out, f->scenario, f->run.impl);
     char *abridged = f->shrunk.text != nullptr ? finding_abridge(f->shrunk.text) : nullptr;
     if (abridged != nullptr) write_block(out, "text", abridged);
     free(abridged);
     fclose(out);
 }
 
-void github_show_finding(uint64_t nth, const struct finding *f) {
-    if (nth > GITHUB_ANNOTATIONS_MAX && f->scenario == nullptr) return;
-    char title[200], words[OUTPUT_COMMAND_MAX];
-    snprintf(title, sizeof title, "%s, seed %" PRIu64, outcome_describe(&f->outcome).outcome,
-             f->outcome.seed);
-    struct text t = text_begin(words, sizeof words);
-    add_failure(&t, f);
+/* Later findings are shown only if they have a shrunk scenario, as the first of each group has. */
+static void github_put_finding(const struct finding *f) {
+    static char words[2 * DETAILS_SIZE];
+    if (f->is_repeat || (++shown_failures > ANNOTATIONS_MAX && f->scenario == nullptr)) return;
+    const struct account run = finding_account(f);
+    char title[200];
+    struct text t = text_begin(title, sizeof title);
+    text_add(&t, "%s, ", outcome_describe(&f->outcome).outcome);
+    if (f->is_of_seed) text_add(&t, "seed %" PRIu64, f->outcome.seed);
+    else text_add(&t, "%s", f->origin);
+    t = text_begin(words, sizeof words);
+    if (finding_preface(f) != nullptr) text_add(&t, "%s\n", finding_preface(f));
+    if (run.step != 0) text_add(&t, "step %" PRIu64 ": ", run.step);
+    text_add(&t, "%s", run.text);
+    add_details(&t, f);
     summarize_finding(title, words, f);
     char *actions = f->shrunk.text != nullptr ? finding_actions(f->shrunk.text) : nullptr;
     if (actions != nullptr) text_add(&t, "\nshrunk scenario:\n%s", actions);
     free(actions);
-    annotate(f->options->format, &(struct annotation){.title = title, .text = words});
+    annotate(&(struct annotation){.title = title, .text = words});
 }
 
-void github_show_scenario(enum output_format format, uint64_t nth,
-                          const struct scenario_report *report) {
-    if (nth > GITHUB_ANNOTATIONS_MAX) return;
-    const struct job_result *r = report->result->failure;
-    const struct scenario *s = report->job->scenario;
-    const struct statement *statement = &s->statements[r->play.statement];
-    char text[1024], place[8400];
-    struct text t = text_begin(text, sizeof text);
-    scenario_explain(report, &t);
-    annotate(format, &(struct annotation){.title = scenario_outcome(r),
-                                          .text = text,
-                                          .file = report->path,
-                                          .line = statement->line,
-                                          .column = statement->column});
+static void summarize_test(const struct test *test, const char *text) {
+    const struct finding *f = test->finding;
+    char place[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(place, sizeof place);
     FILE *out = open_summary();
     if (out == nullptr) return;
-    t = text_begin(place, sizeof place);
-    scenario_place(report, &t);
+    test_place(test, &t);
     fputs("\n### ", out);
-    write_inline(out, report->path);
-    fprintf(out, ": %s\n", scenario_outcome(r));
-    write_block(out, "text", place);
+    write_inline(out, test->path);
+    fprintf(out, ": %s\n", outcome_kind_name(f->outcome.kind));
+    if (test->kind == TEST_SCENARIO || test->reason == nullptr) write_block(out, "text", place);
     write_block(out, "text", text);
-    draw(out, s, report->job->impl, r->seed);
+    if (test->reason == nullptr) draw(out, test->job->scenario, test->job->impl, f->outcome.seed);
     fclose(out);
 }
 
-void github_show_merged(enum output_format format, const char *signature, const char *text,
-                        const char *again) {
-    char words[OUTPUT_COMMAND_MAX];
-    struct text t = text_begin(words, sizeof words);
-    text_add(&t, "%s", text);
-    if (again != nullptr) text_add(&t, "\n%s", again);
-    annotate(format, &(struct annotation){.title = signature, .text = words});
+/* Only the user's scenarios are files of the repository. */
+static void github_put_test(const struct test *test) {
+    static char text[2 * DETAILS_SIZE];
+    if (test->end != TEST_FAILED) return;
+    if (test->kind == TEST_SAVED_RUN) github_put_finding(test->finding);
+    if (test->kind == TEST_SAVED_RUN || ++shown_failures > ANNOTATIONS_MAX) return;
+    const struct statement *statement = test_failed_statement(test);
+    struct text t = text_begin(text, sizeof text);
+    if (test->title != nullptr) text_add(&t, "%s: ", test->title);
+    test_explain(test, &t);
+    if (test->finding->warnings.list.count > 0) add_details(&t, test->finding);
+    annotate(&(struct annotation){.title = outcome_kind_name(test->finding->outcome.kind),
+                                  .text = text,
+                                  .file = test->kind == TEST_SCENARIO ? test->path : nullptr,
+                                  .line = statement->line,
+                                  .column = statement->column});
+    summarize_test(test, text);
 }
 
-void github_show_differential(const struct differential *d) {
+/* Without a base, the shard has annotated the finding. With one, only the merge has the verdict. */
+static void github_put_merged(const struct merged_group *group) {
+    const struct merged_finding *f = group->example;
+    char title[2 * OUTCOME_SIGNATURE_MAX], words[OUTPUT_COMMAND_MAX];
+    if (!merge_has_base(group->merge)) return;
+    snprintf(title, sizeof title, "%s %s", outcome_kind_name(f->outcome.kind), f->signature);
+    struct text t = text_begin(words, sizeof words);
+    text_add(&t, "%s", f->text != nullptr ? f->text : "");
+    if (f->again != nullptr) text_add(&t, "\n%s", f->again);
+    annotate(&(struct annotation){.title = title, .text = words});
+}
+
+/* The step summary gets the tables of a campaign with --base. */
+static void github_put_totals(const struct summary *s, const struct verdict *v,
+                              const char *overview) {
     struct output_buffer text;
-    FILE *out = open_summary();
+    FILE *out = s->differential != nullptr ? open_summary() : nullptr;
+    (void)v, (void)overview;
     if (out == nullptr) return;
-    differential_print(output_buffer_begin(&text), d, true);
+    differential_print(output_buffer_begin(&text), s->differential, true);
     char *tables = output_buffer_end(&text);
     fputs("\n### Comparison with the base\n", out);
     write_block(out, "text", tables + 1); /* They begin with an empty line. */
@@ -190,13 +218,19 @@ void github_show_differential(const struct differential *d) {
     fclose(out);
 }
 
-void github_show_notice(enum output_format format, const struct notice *notice) {
+static void github_put_notice(const struct notice *notice) {
     bool is_warning = notice->code == EXIT_PASSED;
-    annotate(format, &(struct annotation){
-                         .title = notice->kind, .text = notice->text, .is_warning = is_warning});
+    annotate(&(struct annotation){
+        .title = notice->kind, .text = notice->text, .is_warning = is_warning});
     FILE *out = open_summary();
     if (out == nullptr) return;
     fprintf(out, "\n### %s: %s\n", is_warning ? "warning" : "error", notice->kind);
     write_block(out, "text", notice->text);
     fclose(out);
 }
+
+const struct format github_format = {.test = github_put_test,
+                                     .finding = github_put_finding,
+                                     .merged = github_put_merged,
+                                     .totals = github_put_totals,
+                                     .notice = github_put_notice};

@@ -24,19 +24,29 @@ static const struct field finding_rows[] = {
      "`null`"},
     {"breach", "`true` if the node has broken an interface of raftsim; absent otherwise"},
     {"text", "the message, whose wording may change"},
-    {"seed, nodes, step, digest", "the run, and where it ended"},
+    {"step", "the step at which the run ended"},
+    {"seed, nodes, digest", "the original run. After a search, the seed is that of the suspect"},
     {"profile", "the kind of run that the seed has in a campaign, or `null`"},
     {"cause", "a short name of the cause that the facts of this run select, or null"},
-    {"harm, harm_signature",
-     "for an early warning: the text and the signature of the violation, crash or stall that has "
-     "followed it in the finding's scenario, or `null`"},
-    {"searched_runs, searched_steps", "for an early warning: the work of the search for that harm"},
+    {"warnings", "the early warnings that have preceded the failure in its run, and may explain "
+                 "it. Each has its `signature`, "
+                 "`variant`, `step`, `text`, `cause` and `evidence`"},
+    {"named", "`true` for a suspect whose check you have named in `--check`; absent otherwise"},
+    {"found_after", "if the search after a suspect has found it: the finding of that suspect, with "
+                    "these fields. If its `listed` is `true`, "
+                    "it is among the `warnings`, and has no record of its own"},
+    {"searched_runs, searched_steps",
+     "for an early warning, and for what was found after one: the work of that search"},
+    {"before_shrinking", "if the run was shrunk: the original `text`, `step`, `fields`, "
+                         "`evidence`, `warnings`, `trace`, and the "
+                         "lines that describe its end. The fields of those names outside it are "
+                         "those of the shrunk run"},
     {"waits_for, state",
      "the unmet conditions of a stall, and the state of each node, as lists of sentences"},
     {"backtrace", "the lines of the backtrace of a panic or a crash, if it has one"},
     {"log_lines", "the last distinct lines that the blamed node has logged, if there are any"},
     {"logs", "the lines of the table of logs, if it has one"},
-    {"trace", "the last actions, each with the fields of `action`"},
+    {"trace", "the last actions, each with the fields of `action`; absent if the run was shrunk"},
     {"node, build", "the implementation, and its build"},
     {"node_options",
      "the options of the node that are not at their default, by name; only if there are any"},
@@ -293,10 +303,10 @@ static const struct field summary_rows[] = {
 };
 
 static const struct field scenario_rows[] = {
-    {"file, outcome", "the scenario, and `held` (passed), `unmet`, `impossible`, `violation`, "
-                      "`suspect`, `stalled` after an early warning, `undecided`, `aborted`, `hung` "
-                      "or `skipped`; after a skip, `needs` names "
+    {"file, outcome", "the scenario, and `held` (passed), `unmet`, `impossible`, `known`, "
+                      "`skipped`, or the `kind` of a finding; after a skip, `needs` names "
                       "the missing capability or the unmet assumption"},
+    {"known", "the reason of the entry of `--known` that accepts a failure"},
     {"seeds, seed", "the number of seeds that were run, and the last one"},
     {"steps, time_us, seconds, node",
      "the steps, virtual time and duration, and the implementation"},
@@ -306,9 +316,8 @@ static const struct field scenario_rows[] = {
     {"campaign_seeds, missed_case",
      "for a kept test: the seeds that have passed in its campaign, and the case that its own runs "
      "have not given its rule"},
-    {"nondeterminism", "after a failure whose repetition differed: as for a finding"},
-    {"harm, harm_signature, searched_runs, searched_steps",
-     "for an early warning: as for a finding"},
+    {"nondeterminism, original", "after a failure whose repetition differed: as for a finding"},
+    {"warnings, named", "as for a finding"},
     {"breach", "as for a finding"},
     {"check, signature, variant, fields, evidence, cause",
      "after a failure: as for a finding; `null` if it is only an unmet expectation"},
@@ -316,7 +325,8 @@ static const struct field scenario_rows[] = {
 };
 
 static const struct field totals_rows[] = {
-    {"files, failures", "the scenarios that ran, and those that failed"},
+    {"files, failures, known",
+     "the scenarios that ran, those that failed, and those with a known finding"},
     {"skipped, unreadable", "the scenarios that did not run"},
     {"runs, steps, seconds", "the totals of all runs"},
     {"interrupted", "whether a signal stopped the command"},
@@ -335,9 +345,8 @@ static const struct field situation_rows[] = {
      "the cause of a failure or of a failed set-up, and the command that reproduces it"},
     {"needs, hint",
      "the reason of a skip; for the first failure, the likely mistake of the adapter"},
-    {"known", "the reason of the entry of `--known` that accepts the failure"},
-    {"harm, harm_signature, searched_runs, searched_steps",
-     "for an early warning: as for a finding"},
+    {"outcome, known", "as for a scenario"},
+    {"warnings, named", "as for a finding"},
     {"signature, variant, fields, evidence",
      "as for a finding; `null` without a violation, crash or hang"},
     {0},
@@ -353,12 +362,11 @@ static const struct field machine_test_rows[] = {
 
 static const struct field known_bug_rows[] = {
     {"bug, section", "the bug, and the section of the paper that it violates"},
-    {"answer",
-     "`HERE` (reproduced), `not here` (not reproduced) or `cannot be told` (inconclusive)"},
+    {"answer", "`HERE` (reproduced), `suspected` (it has only shown as a suspect), `not here` (not "
+               "reproduced) or `cannot be told` (inconclusive)"},
     {"reason", "the violation, or why the result is inconclusive"},
-    {"known", "the reason of the entry of `--known` that accepts the failure"},
-    {"harm, harm_signature, searched_runs, searched_steps",
-     "for an early warning: as for a finding"},
+    {"outcome, known", "as for a scenario"},
+    {"warnings, named", "as for a finding"},
     {"signature, variant, fields, evidence",
      "as for a finding; `null` without a violation, crash or hang"},
     {"found", "the reports of the bug, each with `system`, `year` and `address`"},

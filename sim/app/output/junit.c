@@ -1,4 +1,4 @@
-/* junit.c - writes test cases for scenarios and seeds, and the document around them. */
+/* junit.c - writes the test cases, and the document around them. */
 #include "junit.h"
 
 #include <inttypes.h>
@@ -7,13 +7,31 @@
 #include <string.h>
 #include <time.h>
 
+#include "app/output/text/finding_output.h"
 #include "backtrace_places.h"
 #include "finding_advice.h"
+#include "finding_details.h"
 #include "search/campaign/known.h"
+#include "search/judge/shard_merge.h"
+#include "search/judge/summary.h"
+#include "search/triage/finding_known.h"
+#include "search/triage/test.h"
 
-void junit_begin(struct junit *j, const char *suite) {
-    *j = (struct junit){.suite = suite};
-    j->cases = exit_if_null(open_memstream(&j->text, &j->size));
+struct junit {
+    const char *suite;
+    FILE *cases; /* Writes to `text`. */
+    char *text;  /* Owned: an element for each test case. */
+    size_t size;
+    uint64_t tests, failures, skipped;
+    uint64_t errors; /* The node died or hung, nothing was decided, or a file is unreadable. */
+    void *seeds;     /* Owned: the names of the cases of seeds, as a tree of tsearch(). */
+    double seconds;
+};
+
+static struct junit *document(void) {
+    static struct junit j = {.suite = "raftsim"};
+    if (j.cases == nullptr) j.cases = exit_if_null(open_memstream(&j.text, &j.size));
+    return &j;
 }
 
 /* Bytes that XML does not allow become U+FFFD. */
@@ -45,15 +63,14 @@ static void end_case(struct junit *j) { fputs("</testcase>\n", j->cases); }
 struct case_failure {
     bool is_error;
     const char *type, *message;
-    const struct violation *unproved;  /* Its verdict begins the message; may be nullptr. */
-    const char *place;                 /* The line before the message; nullptr: none. */
-    const char *again;                 /* The command that repeats it; nullptr: none. */
-    const struct violation *violation; /* Its evidence follows the message; may be nullptr. */
-    const char *backtrace, *log_lines; /* May be nullptr. */
-    const struct nondeterminism *nondeterminism; /* May be nullptr. */
-    const char *unmet;                           /* As in struct finding_known; may be nullptr. */
-    const char *shrunk_message; /* The details are those of this shrunk run; may be nullptr. */
-    const char *scenario;       /* The text of the shrunk scenario; may be nullptr. */
+    /* These may be nullptr. */
+    const char *word;  /* It begins the message. */
+    const char *place; /* The line before the message. */
+    const struct finding *finding;
+    const char *warnings; /* Lines that take the place of that finding's details. */
+    const char *unmet;    /* As in struct finding_known. */
+    const char *scenario; /* The text of the shrunk scenario. */
+    const char *again;    /* The command that repeats it. */
 };
 
 static void add_lines(struct text *t, const char *heading, const char *lines) {
@@ -74,123 +91,77 @@ static void write_scenario(FILE *out, const char *scenario) {
     free(actions);
 }
 
+static void add_finding_lines(struct text *t, const struct finding *f) {
+    const struct account run = finding_account(f);
+    finding_add_details(t, f, &run, true);
+    add_lines(t, "last log lines", run.description->log_lines);
+    char *backtrace = backtrace_with_places(run.description->backtrace);
+    add_lines(t, "backtrace", backtrace);
+    free(backtrace);
+    if (finding_nondeterminism(f) != nullptr)
+        nondeterminism_add_lines(t, finding_nondeterminism(f), "\n");
+    if (advice_cause(run.violation) != nullptr)
+        text_add(t, "\n" CAUSE_LABEL "%s", advice_cause(run.violation));
+}
+
 /* Some readers show only the text of the element, so it contains the message. */
 static void add_case_failure(struct junit *j, const struct case_failure *f) {
+    static char details[2 * DETAILS_SIZE];
     const char *element = f->is_error ? "error" : "failure";
     fprintf(j->cases, "\n   <%s type=\"", element);
     write_xml_text(j->cases, f->type);
     fputs("\" message=\"", j->cases);
-    if (f->unproved != nullptr) fprintf(j->cases, "%s: ", violation_verdict(f->unproved));
+    if (f->word != nullptr) fprintf(j->cases, "%s: ", f->word);
     write_xml_text(j->cases, f->message);
     fputs("\">", j->cases);
     if (f->place != nullptr) write_xml_text(j->cases, f->place);
     if (f->place != nullptr) fputc('\n', j->cases);
-    write_xml_text(j->cases, f->shrunk_message != nullptr ? f->shrunk_message : f->message);
-    char details[3 * OUTPUT_COMMAND_MAX];
+    write_xml_text(j->cases, f->message);
     struct text t = text_begin(details, sizeof details);
-    if (f->violation != nullptr) finding_add_evidence(&t, f->violation);
-    add_lines(&t, "last log lines", f->log_lines);
-    char *backtrace = f->backtrace != nullptr ? backtrace_with_places(f->backtrace) : nullptr;
-    add_lines(&t, "backtrace", backtrace);
-    free(backtrace);
-    if (f->nondeterminism != nullptr) nondeterminism_add_lines(&t, f->nondeterminism, "\n");
+    if (f->finding != nullptr) add_finding_lines(&t, f->finding);
+    add_lines(&t, "earlier steps that may explain it", f->warnings);
     if (f->unmet != nullptr && f->unmet[0] != 0)
         text_add(&t, "\nnot the known finding: %.*s", (int)strlen(f->unmet) - 1, f->unmet);
     write_xml_text(j->cases, details);
-    if (f->violation != nullptr) write_line(j->cases, CAUSE_LABEL, advice_cause(f->violation));
     write_scenario(j->cases, f->scenario);
-    if (f->shrunk_message != nullptr)
-        write_line(j->cases, "before shrinking (other node numbers): ", f->message);
     write_line(j->cases, "again: ", f->again);
     fprintf(j->cases, "\n</%s>\n  ", element);
     j->errors += f->is_error;
     j->failures += !f->is_error;
 }
 
-/* ---- scenarios ---- */
-
-static bool is_error(const struct job_result *r) {
-    return r->has_died || r->play.outcome == PLAY_UNDECIDED;
-}
-
-static void add_scenario_failure(struct junit *j, const struct scenario_report *report) {
-    const struct job_result *r = report->result->failure;
-    bool is_of_check = !is_error(r) && r->play.outcome == PLAY_VIOLATED;
-    char message[4 * OUTPUT_TEXT_MAX], place[8400];
-    struct text t = text_begin(message, sizeof message);
-    scenario_explain(report, &t);
-    t = text_begin(place, sizeof place);
-    scenario_place(report, &t);
-    add_case_failure(
-        j, &(struct case_failure){.is_error = is_error(r),
-                                  .type = is_of_check ? check_table[r->play.violation.check].name
-                                                      : scenario_outcome(r),
-                                  .message = message,
-                                  .place = place,
-                                  .again = report->again,
-                                  .backtrace = r->description.backtrace,
-                                  .log_lines = report->log_lines,
-                                  .nondeterminism = report->nondeterminism,
-                                  .violation = is_of_check ? &r->play.violation : nullptr});
-}
-
-void junit_add_scenario(struct junit *j, const struct scenario_report *report) {
-    begin_case(j, "scenario", report->path, report->result->seconds);
-    if (report->result->failure != nullptr) add_scenario_failure(j, report);
-    end_case(j);
-}
-
-void junit_add_unreadable(struct junit *j, const char *path, const char *errors) {
-    begin_case(j, "scenario", path, 0);
-    add_case_failure(
-        j, &(struct case_failure){.is_error = true, .type = "unreadable", .message = errors});
-    end_case(j);
-}
-
-void junit_add_skipped(struct junit *j, const char *path, const char *missing) {
-    begin_case(j, "scenario", path, 0);
-    fputs("<skipped message=\"needs ", j->cases);
-    write_xml_text(j->cases, missing);
+static void skip_case(struct junit *j, const char *label, const char *reason) {
+    fprintf(j->cases, "<skipped message=\"%s", label);
+    write_xml_text(j->cases, reason);
     fputs("\"/>", j->cases);
     j->skipped++;
-    end_case(j);
 }
 
-/* ---- seeds and saved runs ---- */
+/* ---- findings ---- */
 
-static bool is_of_check(const struct outcome *outcome) {
-    return outcome->kind == OUTCOME_VIOLATED || outcome->kind == OUTCOME_STALLED;
+static bool is_error(enum outcome_kind kind) {
+    return kind == OUTCOME_ABORTED || kind == OUTCOME_HUNG || kind == OUTCOME_UNDECIDED ||
+           kind == OUTCOME_NONDETERMINISTIC;
 }
 
-static const struct violation *unproved_of(const struct outcome *outcome) {
-    const struct violation *v = outcome_violation(outcome);
-    return violation_is_unproved(v) ? v : nullptr;
-}
-
-/* The text describes the shrunk run, as the terminal does. The attributes describe the original run. */
 static void add_finding(struct junit *j, const struct finding *f) {
-    const struct signature *shrunk = f->shrunk.failure;
-    const struct description *description = finding_description(f);
-    struct outcome_text text = outcome_describe(&f->outcome);
+    const struct account run = finding_account(f);
     struct finding_known known;
-    finding_relate_in(f->known, &f->outcome, f, &known);
-    char place[80];
-    snprintf(place, sizeof place, "step %" PRIu64 ", %u nodes", f->outcome.result.steps,
-             f->outcome.nodes);
-    add_case_failure(
-        j, &(struct case_failure){.is_error = !is_of_check(&f->outcome),
-                                  .type = outcome_name(&f->outcome),
-                                  .message = text.message,
-                                  .unproved = unproved_of(&f->outcome),
-                                  .place = shrunk != nullptr ? nullptr : place,
-                                  .shrunk_message = shrunk != nullptr ? shrunk->sentence : nullptr,
-                                  .scenario = f->shrunk.text,
-                                  .again = f->again,
-                                  .violation = finding_violation(f),
-                                  .backtrace = description->backtrace,
-                                  .log_lines = description->log_lines,
-                                  .unmet = known.unmet,
-                                  .nondeterminism = finding_nondeterminism(f)});
+    finding_relate_in(f, &known);
+    char place[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(place, sizeof place);
+    text_add(&t, "step %" PRIu64, run.step);
+    if (f->shrunk.failure == nullptr) text_add(&t, ", %u nodes", f->outcome.nodes);
+    if (finding_preface(f) != nullptr) text_add(&t, "; %s", finding_preface(f));
+    add_case_failure(j, &(struct case_failure){.is_error = is_error(f->outcome.kind),
+                                               .type = outcome_name(&f->outcome),
+                                               .message = run.text,
+                                               .word = outcome_kind_name(f->outcome.kind),
+                                               .place = place,
+                                               .finding = f,
+                                               .unmet = known.unmet,
+                                               .scenario = f->shrunk.text,
+                                               .again = f->again});
 }
 
 static int compare_names(const void *a, const void *b) { return strcmp(a, b); }
@@ -216,30 +187,87 @@ static void end_seed(struct junit *j, const char *attached) {
     end_case(j);
 }
 
-void junit_add_finding(struct junit *j, const struct finding *f) {
-    begin_seed(j, f->outcome.seed);
+/* A run that no seed has is named by its signature. */
+static void junit_put_finding(const struct finding *f) {
+    struct junit *j = document();
+    if (f->is_of_seed) begin_seed(j, f->outcome.seed);
+    else
+        begin_case(j, f->is_random_run || f->is_irreplaceable ? "fuzzed" : "benchmark",
+                   outcome_run_end(&f->outcome, true).signature, 0);
     add_finding(j, f);
     end_seed(j, f->report != nullptr ? f->report : f->saved_run);
 }
 
-void junit_add_merged(struct junit *j, const struct merged_finding *f, const char *unmet) {
-    begin_seed(j, f->outcome.seed);
-    add_case_failure(j,
-                     &(struct case_failure){.is_error = !is_of_check(&f->outcome),
-                                            .type = outcome_name(&f->outcome),
-                                            .message = f->text != nullptr ? f->text : f->signature,
-                                            .unproved = unproved_of(&f->outcome),
-                                            .scenario = f->scenario,
-                                            .unmet = unmet,
-                                            .again = f->again});
-    end_seed(j, f->report != nullptr ? f->report : f->saved_run);
+static void junit_put_merged(const struct merged_group *group) {
+    struct junit *j = document();
+    for (const struct listed_finding *listed = group->findings;
+         listed < group->findings + group->count; listed++) {
+        struct finding_known known;
+        struct merged_finding f;
+        if (listed->is_listed) continue;
+        merged_finding_load(&f, listed);
+        merged_finding_relate(group->merge, &f, &known);
+        begin_seed(j, f.outcome.seed);
+        add_case_failure(j,
+                         &(struct case_failure){.is_error = is_error(f.outcome.kind),
+                                                .type = outcome_name(&f.outcome),
+                                                .message = f.text != nullptr ? f.text : f.signature,
+                                                .word = outcome_kind_name(f.outcome.kind),
+                                                .warnings = f.warnings,
+                                                .unmet = known.unmet,
+                                                .scenario = f.scenario,
+                                                .again = f.again});
+        end_seed(j, f.report != nullptr ? f.report : f.saved_run);
+        merged_finding_free(&f);
+    }
 }
 
-void junit_add_replay(struct junit *j, const char *path, const struct finding *f, double seconds) {
-    begin_case(j, "saved", path, seconds);
-    if (f != nullptr) add_finding(j, f);
+/* ---- tests ---- */
+
+static void add_test_failure(struct junit *j, const struct test *test) {
+    const struct finding *f = test->finding;
+    char message[OUTPUT_COMMAND_MAX], place[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(message, sizeof message);
+    test_explain(test, &t);
+    t = text_begin(place, sizeof place);
+    if (test->kind == TEST_SCENARIO || test->reason == nullptr) test_place(test, &t);
+    add_case_failure(
+        j, &(struct case_failure){.is_error = is_error(f->outcome.kind),
+                                  .type = outcome_name(&f->outcome),
+                                  .message = message,
+                                  .place = t.length > 0 ? place : nullptr,
+                                  .finding = test->reason == nullptr ? f : nullptr,
+                                  .again = test->again != nullptr ? test->again : f->again});
+}
+
+static void junit_put_test(const struct test *test) {
+    static const char *const classes[] = {[TEST_SCENARIO] = "scenario",
+                                          [TEST_CONFORMANCE] = "conformance",
+                                          [TEST_KNOWN_BUG] = "bug",
+                                          [TEST_SAVED_RUN] = "saved"};
+    struct junit *j = document();
+    begin_case(j, classes[test->kind], test->title != nullptr ? test->title : test->path,
+               test->result != nullptr ? test->result->seconds : 0);
+    switch (test->end) {
+    case TEST_PASSED: break;
+    case TEST_KNOWN: skip_case(j, "known finding: ", test->known->reason); break;
+    case TEST_SKIPPED:
+        skip_case(j, "needs ",
+                  test->missing != nullptr ? test->missing : "the precondition of its bug");
+        break;
+    case TEST_UNREADABLE:
+        add_case_failure(j, &(struct case_failure){
+                                .is_error = true, .type = "unreadable", .message = test->reason});
+        break;
+    case TEST_FAILED:
+        if (test->kind == TEST_SAVED_RUN) add_finding(j, test->finding);
+        else add_test_failure(j, test);
+        break;
+    }
     end_case(j);
 }
+
+/* ---- totals ---- */
 
 /* One case per entry, because a known bug may end thousands of runs. */
 static void add_known(struct junit *j, const struct known_entry *entry) {
@@ -264,8 +292,8 @@ static void add_undecided(struct junit *j, const struct campaign_result *result)
     end_case(j);
 }
 
-void junit_add_campaign(struct junit *j, const struct campaign *campaign,
-                        const struct campaign_result *result, double seconds) {
+static void junit_add_campaign(struct junit *j, const struct campaign *campaign,
+                               const struct campaign_result *result, double seconds) {
     char name[200];
     struct text t = text_begin(name, sizeof name);
     text_add(&t, "seeds %" PRIu64 "..%" PRIu64, campaign->first, result->seed_last);
@@ -281,16 +309,8 @@ void junit_add_campaign(struct junit *j, const struct campaign *campaign,
     end_case(j);
 }
 
-void junit_add_fuzzed(struct junit *j, const struct finding *f) {
-    char signature[OUTCOME_SIGNATURE_MAX];
-    outcome_signature(&f->outcome, signature);
-    begin_case(j, "fuzzed", signature, 0);
-    add_finding(j, f);
-    end_seed(j, f->report != nullptr ? f->report : f->saved_run);
-}
-
-void junit_add_fuzzing(struct junit *j, const struct known_list *known, uint64_t passed,
-                       double seconds) {
+static void junit_add_fuzzing(struct junit *j, const struct known_list *known, uint64_t passed,
+                              double seconds) {
     for (size_t i = 0; i < known->count; i++)
         if (known->entries[i].count > 0) add_known(j, &known->entries[i]);
     begin_case(j, "fuzzed", "runs without a finding", seconds);
@@ -299,7 +319,7 @@ void junit_add_fuzzing(struct junit *j, const struct known_list *known, uint64_t
     end_case(j);
 }
 
-void junit_add_differential(struct junit *j, const struct differential *d) {
+static void junit_add_differential(struct junit *j, const struct differential *d) {
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         enum diff_status status = row->decision.status;
         if (differential_is_empty(row) || status == DIFF_NEW || status == DIFF_UNDECIDED) continue;
@@ -316,15 +336,34 @@ void junit_add_differential(struct junit *j, const struct differential *d) {
     }
 }
 
-void junit_add_notices(struct junit *j, const struct verdict *verdict) {
+static void junit_put_totals(const struct summary *s, const struct verdict *v,
+                             const char *overview) {
+    static const char *const suites[] = {
+        [SUMMARY_SEEDS] = "seeds",     [SUMMARY_MERGE] = "seeds",
+        [SUMMARY_FUZZING] = "fuzzing", [SUMMARY_SCENARIOS] = "scenarios",
+        [SUMMARY_SAVED_RUN] = "runs",  [SUMMARY_CONFORMANCE] = "conformance",
+        [SUMMARY_KNOWN_BUGS] = "bugs", [SUMMARY_EXPLORATION] = "exploration"};
+    struct junit *j = document();
+    (void)overview;
+    j->suite = suites[s->kind];
+    if (s->kind == SUMMARY_SEEDS || (s->kind == SUMMARY_MERGE && !s->is_empty))
+        junit_add_campaign(j, s->campaign, s->result, s->seconds);
+    if (s->differential != nullptr) junit_add_differential(j, s->differential);
+    if (s->kind == SUMMARY_FUZZING)
+        junit_add_fuzzing(j, s->campaign->known, v->counts.passed, v->counts.seconds);
+}
+
+const struct format junit_format = {.test = junit_put_test,
+                                    .finding = junit_put_finding,
+                                    .merged = junit_put_merged,
+                                    .totals = junit_put_totals};
+
+static void junit_add_notices(struct junit *j, const struct verdict *verdict) {
     for (size_t i = 0; i < verdict->notice_count; i++) {
         const struct notice *n = &verdict->notices[i];
         begin_case(j, "campaign", n->text, 0);
         if (n->code == EXIT_PASSED) {
-            fputs("<skipped message=\"warning: ", j->cases);
-            write_xml_text(j->cases, n->text);
-            fputs("\"/>", j->cases);
-            j->skipped++;
+            skip_case(j, "warning: ", n->text);
         } else {
             add_case_failure(j, &(struct case_failure){.type = n->kind, .message = n->text});
         }
@@ -356,8 +395,12 @@ static void write_document(const struct junit *j, FILE *out) {
             counts, j->seconds, j->suite, counts, j->skipped, j->seconds, stamp, j->text);
 }
 
-bool junit_end(struct junit *j, const char *path, struct store_error *error) {
+bool junit_save(const struct verdict *verdict, struct store_error *error) {
+    const char *path = printing.options->junit;
     struct store store;
+    if (path == nullptr) return true;
+    struct junit *j = document();
+    junit_add_notices(j, verdict);
     if (fclose(j->cases) != 0) exit_if_null(nullptr);
     FILE *out = store_open(&store, path, STORE_JUNIT, error);
     if (out != nullptr) write_document(j, out);

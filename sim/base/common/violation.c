@@ -181,7 +181,7 @@ struct violation violation_make(enum message_id message, uint64_t step,
     const struct violation_message *m = &message_table[message];
     struct violation v = {.is_found = true, .check = m->check, .message = message, .step = step};
     v.blamed = (uint32_t)fields->node;
-    v.needs_harm = message_needs_harm(message);
+
     char line[VIOLATION_TEXT_SIZE];
     struct rendering r = {fields, &v, text_begin(line, sizeof line), 0};
     const char *wording = choose_wording(&r, m->template),
@@ -211,6 +211,17 @@ static bool is_later(uint64_t step, uint64_t other) {
     return other != 0 && (step == 0 || step > other);
 }
 
+static struct evidence *insert_evidence(struct violation *v, uint64_t step) {
+    struct evidence *e = &v->evidence[v->evidence_count++];
+    for (; e > v->evidence && is_later(e[-1].step, step); e--) *e = e[-1];
+    return e;
+}
+
+void violation_join_evidence(struct violation *v, const struct violation *other) {
+    for (uint32_t i = 0; i < other->evidence_count && v->evidence_count < EVIDENCE_MAX; i++)
+        *insert_evidence(v, other->evidence[i].step) = other->evidence[i];
+}
+
 struct evidence *violation_add_evidence(struct violation *v, uint64_t step, uint32_t node,
                                         const char *format, ...) {
     if (v->evidence_count == EVIDENCE_MAX) return nullptr;
@@ -223,8 +234,7 @@ struct evidence *violation_add_evidence(struct violation *v, uint64_t step, uint
     text_mark_cut(&t, "...");
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
         if (step == 0 && e->step == 0 && !e->is_fault && strcmp(e->text, line) == 0) return nullptr;
-    struct evidence *e = &v->evidence[v->evidence_count++];
-    for (; e > v->evidence && is_later(e[-1].step, step); e--) *e = e[-1];
+    struct evidence *e = insert_evidence(v, step);
     *e = (struct evidence){.step = step, .node = node};
     t = text_begin(e->text, sizeof e->text);
     text_add_printable(&t, line);
@@ -354,39 +364,6 @@ void violation_put_nodes(struct json_writer *w, const char *key, const struct vi
 static void put_unless_zero(struct json_writer *w, const char *key, uint64_t value) {
     if (value != 0) json_put_uint(w, key, value);
     else json_put_string(w, key, nullptr);
-}
-
-const char *violation_verdict(const struct violation *v) {
-    if (!violation_is_unproved(v)) return "violation";
-    return v->harm.kind == HARM_STALL ? "stalled" : "suspect";
-}
-
-struct harm_line violation_harm_line(const struct violation *v) {
-    const struct harm *h = &v->harm;
-    struct harm_line line;
-    struct text t = text_begin(line.text, sizeof line.text);
-    if (h->kind != HARM_NONE) {
-        text_add(&t, h->kind == HARM_STALL ? "stall" : "harm");
-        if (h->step != 0) text_add(&t, " at step %llu", (unsigned long long)h->step);
-        else text_add(&t, " in the finding's scenario");
-        text_add(&t, ": %s", h->text);
-    } else if (violation_is_unproved(v) && h->searched_runs > 0) {
-        text_add(&t, "no harm was seen in a search of %llu run%s and %llu steps",
-                 (unsigned long long)h->searched_runs, h->searched_runs == 1 ? "" : "s",
-                 (unsigned long long)h->searched_steps);
-    } else if (violation_is_unproved(v)) {
-        text_add(&t, "no harm was seen in this run, and no others were searched");
-    }
-    return line;
-}
-
-void violation_put_harm(struct json_writer *w, const struct violation *v) {
-    const struct harm *h = &v->harm;
-    if (!v->is_found || !message_needs_harm(v->message)) return;
-    json_put_string(w, "harm", h->kind != HARM_NONE ? h->text : nullptr);
-    json_put_string(w, "harm_signature", h->kind != HARM_NONE ? h->signature : nullptr);
-    json_put_uint(w, "searched_runs", h->searched_runs);
-    json_put_uint(w, "searched_steps", h->searched_steps);
 }
 
 void violation_put_evidence(struct json_writer *w, const char *key, const struct violation *v) {

@@ -122,8 +122,10 @@ enum message_trait {
     CITES_REQUEST = 32,   /* Its evidence includes the packet that the last reply has answered. */
     LACKS_SYNC = 64,      /* A probe of the sender lacks what a packet has promised. */
     HAS_SUCCESSOR = 128,  /* Its witness is a node that has been elected, or was asked to be. */
-    /* The rule is about availability, but sees no outage and no broken promise, so it is only an early warning. */
-    WARNS_EARLY = 256
+    /* The rule is about availability, but sees no outage, so it is only an early warning. */
+    WARNS_EARLY = 256,
+    /* The rule assumes a design, but applies only to a node that has declared it. */
+    IS_PROMISED = 512
 };
 
 struct violation_message {
@@ -153,8 +155,15 @@ static inline bool message_has(enum message_id message, uint32_t any_trait) {
     return (message_table[message].traits & any_trait) != 0;
 }
 
-/* Such a rule assumes a design, and has seen no harm. Its violation is a suspect until a run shows one. */
-static inline bool message_needs_harm(enum message_id message) {
+/* Such a rule assumes a design that the node has not declared, so its failure proves no bug. */
+static inline bool message_is_suspect(enum message_id message) {
+    const struct violation_message *m = &message_table[message];
+    return m->basis == BASIS_USUAL && m->class != CLASS_RETIRED && m->check != CHECK_PROGRESS &&
+           !(m->traits & IS_PROMISED);
+}
+
+/* Such a suspect may lead to a graver failure, so raftsim looks past it. */
+static inline bool message_warns_early(enum message_id message) {
     const struct violation_message *m = &message_table[message];
     return m->basis == BASIS_USUAL &&
            (m->class == CLASS_EARLY_WARNING || (m->traits & WARNS_EARLY));
@@ -218,14 +227,6 @@ struct witness_election {
     uint8_t rival;   /* The other leader of that term; 0: there is none. */
 };
 
-/* What has followed an early warning in a run that continued past it. A later kind is worse. */
-struct harm {
-    enum { HARM_NONE, HARM_STALL, HARM_VIOLATION } kind;
-    uint64_t step; /* 0: the warning that preceded it was that of another run. */
-    char signature[160], text[VIOLATION_TEXT_SIZE];
-    uint64_t searched_runs, searched_steps; /* The work of the search for it; 0: there was none. */
-};
-
 struct violation {
     bool is_found;
     enum check_id check;
@@ -245,10 +246,9 @@ struct violation {
     /* It rests on a status of that node and step, which was taken while a task waited; 0: on none. */
     uint64_t half_done_step;
     uint32_t half_done_node;
-    uint64_t clues;  /* A set of enum clue (clue.h). */
-    bool needs_harm; /* message_needs_harm(), unless the user has named the check. */
+    uint64_t clues; /* A set of enum clue (clue.h). */
     struct witness_election election;
-    struct harm harm;
+
     uint32_t evidence_count;
     struct evidence evidence[EVIDENCE_MAX]; /* In the order of the steps; those without one last. */
 };
@@ -262,27 +262,13 @@ struct violation violation_make(enum message_id message, uint64_t step,
  * which is valid until the next call, or nullptr if it was not kept. A fact without a step is kept once. */
 __attribute__((format(printf, 4, 5))) struct evidence *
 violation_add_evidence(struct violation *v, uint64_t step, uint32_t node, const char *format, ...);
+/* Adds as much of the other violation's evidence as fits. */
+void violation_join_evidence(struct violation *v, const struct violation *other);
+
 /* Adds "step N: TEXT", or only the text. */
 void evidence_add_line(struct text *t, const struct evidence *e);
 /* Adds "packet from n2, sent in step N: LABEL", or nothing if the item has no packet. */
 void evidence_add_packet(struct text *t, const struct evidence *e);
-
-/* The user has named these checks, so their violations stand without a harm. */
-static inline void violation_name(struct violation *v, check_set named) {
-    if (named & check_bit(v->check)) v->needs_harm = false;
-}
-/* True for an early warning that no violation is known to follow. A stall may. */
-static inline bool violation_is_unproved(const struct violation *v) {
-    return v->is_found && v->needs_harm && v->harm.kind != HARM_VIOLATION;
-}
-/* Returns "violation", "suspect" or, if a stall has followed an early warning, "stalled". */
-const char *violation_verdict(const struct violation *v);
-
-/* The line that follows the evidence: the harm, or how long raftsim has looked for one. It may be empty. */
-struct harm_line {
-    char text[VIOLATION_TEXT_SIZE + 256];
-};
-struct harm_line violation_harm_line(const struct violation *v);
 
 /* Returns what a stalled cluster is waiting for, or nullptr if the violation is not a stall. */
 const char *violation_waiting_for(const struct violation *v);
@@ -305,7 +291,4 @@ void violation_put_nodes(struct json_writer *w, const char *key, const struct vi
 /* Writes the evidence as an array of objects. An unknown step or node is null. An item
  * with a packet has its label. */
 void violation_put_evidence(struct json_writer *w, const char *key, const struct violation *v);
-/* Writes the members that describe the harm of an early warning, and nothing for other violations. */
-void violation_put_harm(struct json_writer *w, const struct violation *v);
-
 #endif

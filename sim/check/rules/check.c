@@ -109,9 +109,10 @@ void checks_await(struct checks *k, enum check_id check) {
     k->found.postponing = ~check_bit(check);
 }
 
-void checks_pass_warning(struct checks *k, struct passed_warning *out) {
+void checks_pass_warnings(struct checks *k, struct passed_warnings *out) {
     k->found.passed = out;
-    out->violation.is_found = false;
+    k->found.is_misled = false;
+    out->count = 0;
 }
 
 /* The checks are reset before their cluster is, so they learn about its nodes only now. */
@@ -153,8 +154,8 @@ void checks_observe(struct checks *k, const struct cluster *c, const struct step
     }
     dispatch_record(k, c, record);
     if (k->found.pending.is_found) findings_settle(&k->found);
-    const struct passed_warning *passed = k->found.passed;
-    if (passed != nullptr && passed->violation.is_found && passed->violation.step == c->steps)
+    const struct passed_warnings *passed = k->found.passed;
+    if (passed != nullptr && passed->count > 0 && passed->items[passed->count - 1].step == c->steps)
         findings_end_warning(&k->found, &c->circumstances);
     if (k->found.undecided != nullptr) dispatch_resume(k);
     if (k->found.violation.is_found) half_done_find(k, &k->found.violation);

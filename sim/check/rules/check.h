@@ -34,7 +34,7 @@ void checks_reset(struct checks *k, check_set enabled, const struct cluster_conf
 /* Until the next reset only this check ends the run. Violations of the others are postponed. */
 void checks_await(struct checks *k, enum check_id check);
 /* Until the next reset, the run continues past its first early warning, which goes to `out`. */
-void checks_pass_warning(struct checks *k, struct passed_warning *out);
+void checks_pass_warnings(struct checks *k, struct passed_warnings *out);
 
 /* Gives a command or a question of the run its text, for the state machine. */
 void checks_name(struct checks *k, uint64_t operation, const char *text);

@@ -46,31 +46,41 @@ void findings_report_minor(struct findings *f) {
 /* ---- runs that continue past an early warning ---- */
 
 bool findings_have_passed(const struct findings *f) {
-    return f->passed != nullptr && f->passed->violation.is_found;
+    return f->passed != nullptr && f->passed->count > 0;
 }
 
-/* A warning is passed only if it would have ended the run, and not an earlier violation of its step. */
 static bool passes(const struct findings *f, enum message_id message) {
     if (findings_have_passed(f)) return message_table[message].basis == BASIS_USUAL;
-    if (f->violation.is_found && !is_graver(message, f->violation.message)) return false;
-    return f->passed != nullptr && message_needs_harm(message) &&
+    return f->passed != nullptr && message_warns_early(message) &&
            (f->enabled & check_bit(message_table[message].check));
 }
 
-/* It is the warning that would have ended the run. */
+/* Of the warnings of one step, the list gets the one that would have ended the run. */
 static void keep_warning(struct findings *f, const struct violation *v) {
-    struct violation *first = &f->passed->violation;
-    if (!message_needs_harm(v->message) || !(f->enabled & check_bit(v->check))) return;
-    if (!first->is_found || (first->step == v->step && is_graver(v->message, first->message)))
-        *first = *v;
+    struct passed_warnings *list = f->passed;
+    if (!message_warns_early(v->message) || !(f->enabled & check_bit(v->check))) return;
+    const bool was_misled = f->is_misled;
+    f->is_misled |= !ignored_keeps_rules(v->message);
     f->skips_stages = true;
+    if (passed_warnings_have(list, v->message)) return;
+    struct passed_warning *next = &list->items[list->count], warning = passed_warning_of(v);
+    warning.is_overtaken = f->violation.is_found && !is_graver(v->message, f->violation.message);
+    if (list->count > 0 && next[-1].step == v->step) {
+        if (is_graver(v->message, next[-1].message)) next[-1] = warning;
+    } else if (list->count < PASSED_WARNINGS_MAX && !was_misled) {
+        *next = warning;
+        list->count++;
+    }
 }
 
+/* A warning in the step of the failure is listed only if it is the first of its run. A later one would be a symptom. */
 void findings_end_warning(struct findings *f, const struct circumstances *run) {
-    struct violation *warning = &f->passed->violation;
-    f->passed->circumstances = circumstances_of(run, warning);
-    if (f->violation.is_found && is_graver(f->violation.message, warning->message))
-        warning->is_found = false;
+    struct passed_warnings *list = f->passed;
+    struct passed_warning *last = &list->items[list->count - 1];
+    last->circumstances = circumstances_of_nodes(run, last->circumstances.involved);
+    if (!f->violation.is_found) return;
+    last->is_overtaken |= is_graver(f->violation.message, last->message);
+    list->count -= list->count > 1;
 }
 
 /* ---- ignored violations ---- */

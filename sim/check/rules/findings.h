@@ -5,6 +5,7 @@
 #include "base/common/case_counts.h"
 #include "base/common/ignored.h"
 #include "base/common/violation.h"
+#include "check/describe/passed_warnings.h"
 #include "cluster/world/circumstances.h"
 
 /* Most checks depend only on the stepping node, the entry tree, the committed chain and the leaders.
@@ -13,12 +14,6 @@ enum check_reach {
     REACH_NODE,            /* No check has read another node. */
     REACH_PROJECTIONS = 1, /* A check has read checks_save_projection() of other nodes. */
     REACH_PARTS = 3 /* A check has read more, or has changed what is known of another node. */
-};
-
-/* The first early warning of a run that continues past it, to show its harm. */
-struct passed_warning {
-    struct violation violation;
-    struct circumstances circumstances;
 };
 
 struct findings {
@@ -37,8 +32,10 @@ struct findings {
     bool skips_stages;       /* The liveness phase has only its final requests left. */
     bool has_ignored_harm;   /* An ignored violation was an outcome. */
     struct ignored ignored;
-    /* Unless it is nullptr, an early warning goes here, and from then on only the rules that assume no design apply. */
-    struct passed_warning *passed;
+    /* Unless it is nullptr, early warnings go here, and from the first one on only the rules that assume no design end the run. */
+    struct passed_warnings *passed;
+    bool
+        is_misled; /* After one of them, those that assume a design know something that is false. */
     struct case_counts cases;
     struct violation violation;
     struct violation postponed; /* The first violation of a postponing check. */
@@ -72,9 +69,9 @@ static inline bool findings_ignore_latest(const struct findings *f, enum check_i
            findings_ignore(f, f->pending.message, f->pending.variant);
 }
 
-/* True if the run has continued past its early warning. */
+/* True if the run has continued past an early warning. */
 bool findings_have_passed(const struct findings *f);
-/* Ends the step in which the run has passed its early warning. */
+/* Ends the step in which the run has passed an early warning. */
 __attribute__((cold)) void findings_end_warning(struct findings *f,
                                                 const struct circumstances *run);
 

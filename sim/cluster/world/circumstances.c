@@ -12,14 +12,15 @@ bool circumstances_option(const struct circumstances *run, const char *name, uin
            option_values_get(&run->defaults, name, value);
 }
 
-static struct circumstances involve(const struct circumstances *run, node_set named) {
+struct circumstances circumstances_of_nodes(const struct circumstances *run, node_set named) {
     struct circumstances out = *run;
     out.involved = named != 0 ? named : node_set_up_to(run->config.nodes + run->config.spares);
     return out;
 }
 
 struct circumstances circumstances_of(const struct circumstances *run, const struct violation *v) {
-    return involve(run, violation_waiting_for(v) != nullptr ? 0 : violation_nodes(v));
+    return circumstances_of_nodes(run,
+                                  violation_waiting_for(v) != nullptr ? 0 : violation_nodes(v));
 }
 
 static bool is_intact(const struct option_values *list) {
@@ -34,5 +35,6 @@ struct circumstances circumstances_of_death(const struct circumstances *run, nod
     bool is_valid = id <= NODE_MAX &&
                     (uint64_t)run->config.nodes + run->config.spares <= NODE_MAX &&
                     is_intact(&run->defaults) && is_intact(&run->config.options);
-    return is_valid ? involve(run, id != 0 ? node_bit(id) : 0) : (struct circumstances){0};
+    return is_valid ? circumstances_of_nodes(run, id != 0 ? node_bit(id) : 0)
+                    : (struct circumstances){0};
 }

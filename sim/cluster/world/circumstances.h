@@ -58,4 +58,7 @@ struct circumstances circumstances_of(const struct circumstances *run, const str
 /* Returns those of a crash or a hang in the call of that node; 0: outside such a call. */
 struct circumstances circumstances_of_death(const struct circumstances *run, node_id id);
 
+/* Returns those of a finding that involves these nodes, or all if the set is empty. */
+struct circumstances circumstances_of_nodes(const struct circumstances *run, node_set nodes);
+
 #endif

@@ -12,10 +12,8 @@ static check_set read_lines(const struct scenario *s, enum form form) {
     return set;
 }
 
-check_set check_list_named(const struct scenario *s) { return read_lines(s, FORM_CHECK); }
-
 check_set check_list_read(const struct scenario *s) {
-    const check_set named = check_list_named(s);
+    const check_set named = read_lines(s, FORM_CHECK);
     return (named != 0 ? named : CHECK_ALL) & ~read_lines(s, FORM_CHECK_NOT);
 }
 
@@ -36,14 +34,23 @@ void check_list_add(struct scenario *s, check_set enabled) {
     if (has_blank) scenario_add(s, &blank);
 }
 
+void check_list_ignore_all(struct scenario *s, const struct ignored *more) {
+    struct ignored ignored = setup_read(s, setup_seed(s)).settings.config.ignored;
+    const uint32_t count = ignored.count;
+    ignored_join(&ignored, more);
+    for (uint32_t i = count; i < ignored.count; i++) {
+        char signature[IGNORED_SIGNATURE_SIZE];
+        struct text t = text_begin(signature, sizeof signature);
+        ignored_add_signature(&t, ignored.items[i]);
+        const struct statement line = {.form = FORM_IGNORE,
+                                       .value = scenario_add_text(s, signature, t.length)};
+        scenario_insert(s, 0, &line);
+    }
+}
+
 bool check_list_ignore(struct scenario *s, const struct violation *v) {
     struct ignored ignored = setup_read(s, setup_seed(s)).settings.config.ignored;
-    char signature[IGNORED_SIGNATURE_SIZE];
-    struct text t = text_begin(signature, sizeof signature);
     if (!ignored_add(&ignored, v)) return false;
-    violation_add_signature(&t, v);
-    const struct statement line = {.form = FORM_IGNORE,
-                                   .value = scenario_add_text(s, signature, t.length)};
-    scenario_insert(s, 0, &line);
+    check_list_ignore_all(s, &ignored);
     return !s->has_failed;
 }

@@ -2,6 +2,7 @@
  * the violation cites. */
 #include "commenter.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -275,23 +276,31 @@ static bool is_of_later_statement(const struct commenter *n, size_t position,
     return false;
 }
 
-/* The last statement has the violation, unless the run has continued to its harm. */
-static size_t find_failing(const struct commenter *n, const struct violation *v) {
-    for (size_t i = 0; v->harm.kind != HARM_NONE && n->spans != nullptr && i < n->statement; i++)
-        if (v->step <= n->spans[i].last) return i;
+static size_t find_step(const struct commenter *n, uint64_t step) {
+    for (size_t i = 0; n->spans != nullptr && i < n->statement; i++)
+        if (step <= n->spans[i].last) return i;
     return n->statement;
 }
 
+/* The failure and the warnings have words of their own. */
+static bool is_marked(const struct commenter *n, size_t position, const struct violation *v,
+                      const struct passed_warnings *warnings, uint64_t step) {
+    for (uint32_t i = 0; i < warnings->count; i++)
+        if (warnings->items[i].step == step) return position == find_step(n, step);
+    return position == n->statement && step == v->step;
+}
+
 static void add_cited_steps(const struct commenter *n, size_t position, const struct violation *v,
-                            struct text *out) {
+                            const struct passed_warnings *warnings, struct text *out) {
     const struct step_span *span = &n->spans[position];
-    const uint64_t failing = position == find_failing(n, v) ? v->step : 0;
     uint64_t steps[EVIDENCE_MAX];
     uint32_t count = 0;
     bool follows_step = false;
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
         if (e->is_aside && !is_interruption(span, e)) continue; /* Its statement is evident. */
-        if (e->step == 0 || e->step == failing || is_of_later_statement(n, position, e)) continue;
+        if (e->step == 0 || is_marked(n, position, v, warnings, e->step) ||
+            is_of_later_statement(n, position, e))
+            continue;
         follows_step = follows_step || is_interruption(span, e);
         bool is_repeated = count > 0 && steps[count - 1] == e->step;
         if (e->step > span->before && e->step <= span->last && !is_repeated)
@@ -302,24 +311,28 @@ static void add_cited_steps(const struct commenter *n, size_t position, const st
     for (uint32_t i = 0; i < count; i++) text_add(out, "%s %llu", i > 0 ? "," : "", (ull)steps[i]);
 }
 
-void commenter_cite(struct commenter *n, const struct violation *v) {
+void commenter_cite(struct commenter *n, const struct violation *v,
+                    const struct cited_warnings *warnings) {
     char words[COMMENT_SIZE];
-    if (!n->has_action || !v->is_found) return;
+    const struct passed_warnings *list = &warnings->list;
+    if (!n->has_action) return;
     write_notes(n);
+    struct violation cited = *v;
+    if (list->count > 0) {
+        const struct violation first = cited_warning(warnings, 0);
+        violation_join_evidence(&cited, &first);
+    }
     for (size_t i = 0; n->spans != nullptr && i <= n->statement; i++) {
         struct text t = text_begin(words, sizeof words);
-        add_cited_steps(n, i, v, &t);
+        add_cited_steps(n, i, &cited, list, &t);
         extend_comment(n, i, words);
     }
-    struct text t = text_begin(words, sizeof words);
-    text_add(&t, "%s at step %llu", v->harm.kind != HARM_NONE ? "breaks the rule" : "fails",
-             (ull)v->step);
-    extend_comment(n, find_failing(n, v), words);
-    if (v->harm.kind == HARM_NONE) return;
-    t = text_begin(words, sizeof words);
-    text_add(&t, "%s at step %llu", v->harm.kind == HARM_STALL ? "stall" : "harm",
-             (ull)v->harm.step);
-    extend_comment(n, n->statement, words);
+    for (const struct passed_warning *w = list->items; w < list->items + list->count; w++) {
+        snprintf(words, sizeof words, "warning at step %llu", (ull)w->step);
+        extend_comment(n, find_step(n, w->step), words);
+    }
+    snprintf(words, sizeof words, "fails at step %llu", (ull)v->step);
+    if (v->is_found) extend_comment(n, n->statement, words);
 }
 
 void commenter_end(struct commenter *n) {

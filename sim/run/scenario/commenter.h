@@ -10,6 +10,7 @@
 #define COMMENTER_H
 
 #include "base/common/text.h"
+#include "check/describe/passed_warnings.h"
 #include "scenario_play.h"
 
 constexpr int COMMENTER_NOTES_MAX = 8;
@@ -44,7 +45,8 @@ struct commenter {
 /* `player` is the one that will play the scenario. */
 void commenter_begin(struct commenter *n, struct scenario *scenario, const struct player *player);
 /* After the play: names the steps that its violation cites, and the one that fails. */
-void commenter_cite(struct commenter *n, const struct violation *violation);
+void commenter_cite(struct commenter *n, const struct violation *violation,
+                    const struct cited_warnings *warnings);
 /* Must be called last. */
 void commenter_end(struct commenter *n);
 

@@ -11,6 +11,10 @@ FORM(FOUND, HEAD, "found QUOTED COUNT ANSWER", "found \"a server\" 2014 \"https:
      "a system that had the bug, and the year and URL of the report")
 FORM(KEPT, HEAD, "kept QUOTED by VALUE [seeds NTH]", "kept \"progress/no-leader/election\" by 1.2.3 seeds 12",
      "the signature of the finding, the version that has saved it, and how many seeds a replay runs")
+FORM(KEPT_AFTER, HEAD, "kept after QUOTED", "kept after \"vote-once/vote-forgotten\"",
+     "an early warning that has preceded the finding")
+FORM(KEPT_FROM, HEAD, "kept from VALUE seeds NTH [with QUOTED]", "kept from swarm seeds 135 with \"--nodes 5\"",
+     "the kind of run that had the finding, the seeds until then, and the options of that campaign")
 FORM(COVERS, HEAD, "covers NAMES", "covers stale-term-is-rejected", "the rules of raft/ that the scenario tests")
 FORM(ASSUMES, HEAD, "assumes QUOTED", "assumes \"log compaction on request\"",
      "behaviour that Raft does not require; other nodes may skip the scenario")

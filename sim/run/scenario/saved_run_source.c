@@ -13,7 +13,8 @@ const char *saved_run_present_build(const struct saved_run *a, const struct node
 enum saved_run_source saved_run_open(const struct saved_run *a, const struct node_impl *impl,
                                      struct scenario *actions, struct scenario_errors *errors) {
     errors->count = 0;
-    if (strcmp(a->build, saved_run_present_build(a, impl)) == 0) return SAVED_RUN_CHOICES;
+    if (!saved_run_has_only_actions(a) && strcmp(a->build, saved_run_present_build(a, impl)) == 0)
+        return SAVED_RUN_CHOICES;
     bool has_actions =
         a->actions != nullptr && scenario_parse(a->actions, strlen(a->actions), actions, errors);
     return has_actions ? SAVED_RUN_ACTIONS : SAVED_RUN_FOREIGN_CHOICES;

@@ -10,6 +10,7 @@
 #include "check_list.h"
 #include "cluster/engine/engine.h"
 #include "cluster/liveness/goal.h"
+#include "cluster/world/command.h"
 #include "cluster/world/link_quality.h"
 #include "cluster/world/wire/wire_traffic.h"
 #include "key_value/final_reads/final_reads.h"
@@ -439,7 +440,7 @@ static void begin(struct player *p) {
     bool is_known_bug = scenario_find(p->scenario, FORM_FOUND) != nullptr;
     if (expects_death(p) || is_known_bug) listed |= check_bit(CHECK_PANIC);
     checks_reset(sim->checks, sim->enabled & listed, config);
-    if (sim->warning != nullptr) checks_pass_warning(sim->checks, sim->warning);
+    if (sim->warnings != nullptr) checks_pass_warnings(sim->checks, sim->warnings);
     const struct operation_names names = player_operation_names(p);
     checks_use_names(sim->checks, &names);
     uint32_t awaited = awaited_check(p);

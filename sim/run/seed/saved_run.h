@@ -82,4 +82,9 @@ void saved_run_free(struct saved_run *a);
  * length of the line; 0 when there is no such line. */
 size_t saved_run_bytes_head(const uint8_t *bytes, size_t size, struct saved_run *a);
 
+/* True for the run that a search has found after an early warning. */
+static inline bool saved_run_has_only_actions(const struct saved_run *a) {
+    return a->actions != nullptr && a->choices.count == 0 && a->at_step > 0;
+}
+
 #endif

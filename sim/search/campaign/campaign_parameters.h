@@ -20,7 +20,7 @@ struct campaign {
     bool is_lab; /* The node is a solution of the Raft lab. */
     struct profile_request request;
     check_set enabled;      /* Checks. */
-    check_set named;        /* The user has named these, so their early warnings need no harm. */
+    check_set named;        /* The user has named these, so their suspects fail with status 1. */
     uint64_t first, last;   /* Seeds, both included. */
     uint32_t shard, shards; /* Only every shards-th seed, from the shard-th on; 1, 1: all seeds. */
     uint32_t seconds;       /* The time limit; 0: none. */

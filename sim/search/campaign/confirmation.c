@@ -19,7 +19,7 @@ static void name_failure(const struct job *job, const struct job_result *r,
                          char out[OUTCOME_SIGNATURE_MAX]) {
     out[0] = 0;
     if (!r->has_failed) return;
-    if (r->has_died || r->play.outcome == PLAY_VIOLATED) outcome_signature(&r->outcome, out);
+    if (r->has_finding) outcome_signature(&r->outcome, out);
     else if (r->play.statement < job->scenario->statement_count)
         snprintf(out, OUTCOME_SIGNATURE_MAX, "line %u",
                  job->scenario->statements[r->play.statement].line);

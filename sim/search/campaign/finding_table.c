@@ -16,7 +16,7 @@ struct finding_row *finding_table_add(struct finding_table *t, const char *signa
                                       uint64_t seed) {
     struct finding_row *row = finding_table_find(t, signature);
     if (row != nullptr) {
-        row->findings++;
+        if (row->findings++ == 0) row->first_seed = seed;
         return nullptr;
     }
     t->rows = exit_if_null(realloc(t->rows, (t->count + 1) * sizeof t->rows[0]));
@@ -25,13 +25,21 @@ struct finding_row *finding_table_add(struct finding_table *t, const char *signa
     return &t->rows[t->count++];
 }
 
+struct finding_row *finding_table_add_later(struct finding_table *t, const char *signature,
+                                            uint64_t seed) {
+    if (finding_table_has(t, signature)) return nullptr;
+    struct finding_row *row = finding_table_add(t, signature, seed);
+    row->findings = 0;
+    return row;
+}
+
 uint64_t finding_table_count(const struct finding_table *t, const char *signature) {
     const struct finding_row *row = finding_table_find(t, signature);
     return row != nullptr ? row->findings : 0;
 }
 
 bool finding_table_has(const struct finding_table *t, const char *signature) {
-    return finding_table_count(t, signature) > 0;
+    return finding_table_find(t, signature) != nullptr;
 }
 
 struct finding_table finding_table_copy(const struct finding_table *t) {
@@ -39,6 +47,7 @@ struct finding_table finding_table_copy(const struct finding_table *t) {
     for (size_t i = 0; i < t->count; i++) {
         finding_table_add(&copy, t->rows[i].signature, t->rows[i].first_seed);
         copy.rows[i].findings = t->rows[i].findings;
+        copy.rows[i].kind = t->rows[i].kind;
     }
     return copy;
 }
@@ -57,8 +66,9 @@ void finding_table_sort(struct finding_table *t) {
 void finding_table_free(struct finding_table *t) {
     for (size_t i = 0; i < t->count; i++) {
         const struct finding_row *r = &t->rows[i];
-        char *texts[] = {r->signature, r->message, r->cause, r->again, r->report, r->scenario};
+        char *texts[] = {r->signature, r->message, r->again, r->report, r->scenario};
         for (size_t j = 0; j < sizeof texts / sizeof texts[0]; j++) free(texts[j]);
+        free(r->violation);
     }
     free(t->rows);
 }

@@ -4,7 +4,7 @@
 const struct outcome *harmless_loop_run(const struct harmless_loop *loop) {
     for (;;) {
         const struct outcome *outcome = loop->run(loop->context);
-        if (outcome == nullptr || (outcome->kind != OUTCOME_VIOLATED &&
+        if (outcome == nullptr || (!outcome_breaks_rule(outcome->kind) &&
                                    (outcome->kind != OUTCOME_STALLED || loop->ignores_all)))
             return outcome;
         const struct known_entry *entry =

@@ -12,6 +12,7 @@
 #include "base/os/shared_memory.h"
 #include "check/describe/log_history.h"
 #include "crash_trap.h"
+#include "harmless.h"
 #include "run/scenario/check_list.h"
 #include "run/scenario/kept/kept_test.h"
 #include "run/scenario/node_table.h"
@@ -40,17 +41,89 @@ struct job job_of_scenario(const struct scenario *s, const struct node_impl *imp
                         .scenario = s};
 }
 
+/* ---- harmless findings ---- */
+
+/* The attempts at one seed. */
+struct attempts {
+    const struct job *job;
+    struct simulator *simulator;
+    struct job_result *result;
+    const struct known_entry *counted; /* The entry of the last harmless finding. */
+};
+
+static struct ignored first_ignored(const struct job *job) {
+    struct ignored ignored = job->config.ignored;
+    if (job->ignored != nullptr) ignored_join(&ignored, job->ignored);
+    return ignored;
+}
+
+/* Returns the failure of the attempt, unless there is none, or it must end the run. */
+static const struct outcome *failure_to_pass(const struct attempts *a) {
+    const struct outcome *outcome = &a->result->outcome;
+    char signature[OUTCOME_SIGNATURE_MAX];
+    if (!a->result->has_failed) return nullptr;
+    outcome_signature(outcome, signature);
+    const struct known_entry *until = a->job->until;
+    return until != nullptr && known_accepts(until, signature, &outcome->result.circumstances)
+               ? nullptr
+               : outcome;
+}
+
+static bool count_harmless_attempt(void *context, const struct known_entry *entry) {
+    struct attempts *a = context;
+    a->result->accepted[entry - a->job->known->entries] += entry != a->counted;
+    a->counted = entry;
+    simulator_stop(a->simulator);
+    return true;
+}
+
+static void run_attempts(struct attempts a, const struct outcome *(*attempt)(void *context)) {
+    a.result->outcome.ignored = first_ignored(a.job);
+    harmless_loop_run(&(struct harmless_loop){.known = a.job->known,
+                                              .ignored = &a.result->outcome.ignored,
+                                              .run = attempt,
+                                              .on_ignored = count_harmless_attempt,
+                                              .context = &a});
+}
+
+bool job_pass_known(const struct job *job, struct job_result *r) {
+    const struct known_entry *entry =
+        r->has_finding ? known_find(job->known, &r->outcome) : nullptr;
+    if (entry == nullptr) return false;
+    r->accepted[entry - job->known->entries]++;
+    r->known = entry;
+    r->has_failed = r->has_died = r->has_finding = false;
+    r->outcome = (struct outcome){0};
+    memset(&r->description, 0, sizeof r->description);
+    return true;
+}
+
+void job_count_known(const struct job_result *r, const struct known_list *known) {
+    for (size_t i = 0; known != nullptr && i < known->count; i++)
+        known->entries[i].count += r->accepted[i];
+}
+
 /* ---- choices ---- */
+
+static const struct outcome *attempt_choices(void *context) {
+    const struct attempts *a = context;
+    struct outcome *outcome = &a->result->outcome;
+    struct choices choices = a->job->choices;
+    struct cluster_config config = a->job->config;
+    config.ignored = outcome->ignored;
+    if (choices.record != nullptr) choices.record->count = 0;
+    run_execute(a->simulator, &config, &choices, &outcome->result);
+    outcome_name_checks(outcome, a->job->named);
+    a->result->has_failed = a->result->has_finding = outcome_classify(outcome);
+    return failure_to_pass(a);
+}
 
 static void run_choices(const struct job *job, struct simulator *s, struct observer *observer,
                         struct job_result *out) {
-    struct choices choices = job->choices;
     s->description = &out->description;
     if (job->campaign != nullptr) slice_run_after(job->campaign, s, &(uint64_t){0});
     s->cluster->observer = observer;
-    run_execute(s, &job->config, &choices, &out->outcome.result);
-    violation_name(&out->outcome.result.violation, job->named);
-    out->has_failed = out->has_finding = outcome_classify(&out->outcome);
+    run_attempts((struct attempts){job, s, out, nullptr}, attempt_choices);
 }
 
 /* ---- a scenario ---- */
@@ -64,15 +137,6 @@ static void expect_violation(const struct job *job, struct play_result *play) {
         play->outcome = PLAY_UNMET;
         snprintf(play->text, sizeof play->text, "every check held");
     }
-}
-
-/* `expect no violation` is about all checks, unless the line `kept` names one. */
-static check_set expected_checks(const struct job *job) {
-    enum check_id check;
-    if (job->verdict != JOB_AS_WRITTEN)
-        return job->verdict == JOB_VIOLATED ? check_bit(job->check) : 0;
-    if (scenario_find_subject(job->scenario, &check)) return check_bit(check);
-    return scenario_is_regression_test(job->scenario) ? CHECK_ALL : 0;
 }
 
 static struct player player;
@@ -134,7 +198,7 @@ static void play_seed(const struct job *job, struct simulator *s, struct job_res
     struct play_call a = {.job = job, .simulator = s, .result = &out->play};
     a.options.seed = out->seed;
     a.options.observe = job->observe;
-    a.options.ignored = job->ignored;
+    a.options.ignored = &out->outcome.ignored;
     if (job->observer == nullptr) a.options.allocated_bytes = leak_check_allocated_bytes;
     a.options.is_lenient = job->verdict != JOB_AS_WRITTEN;
     if (job->verdict == JOB_VIOLATED) a.options.awaited = 1 + job->check;
@@ -144,6 +208,9 @@ static void play_seed(const struct job *job, struct simulator *s, struct job_res
     if (scenario_find(job->scenario, FORM_DEATH) == nullptr)
         excuse_stopped_clients(job, s->cluster, &out->play);
     if (job->verdict == JOB_VIOLATED) expect_violation(job, &out->play);
+}
+
+static void count_play(const struct simulator *s, struct job_result *out) {
     out->runs++;
     out->ignored_harm += checks_have_ignored_harm(s->checks);
     judged_add(&out->judged,
@@ -162,11 +229,12 @@ static void find_leaks(const struct job *job, struct simulator *s, struct job_re
     constexpr int PLAYS = 50;
     uint64_t before = 0;
     out->leaked_bytes = UINT64_MAX;
-    while (out->runs < PLAYS && out->leaked_bytes > 0 && out->play.outcome == PLAY_PASSED) {
+    for (int i = 0; i < PLAYS && out->leaked_bytes > 0; i++) {
         play_seed(job, s, out);
+        if (out->play.outcome != PLAY_PASSED) return;
         cluster_stop(s->cluster);
         uint64_t bytes = leak_check_allocated_bytes(), growth = bytes > before ? bytes - before : 0;
-        if (out->runs > 1 && growth < out->leaked_bytes) out->leaked_bytes = growth;
+        if (i > 0 && growth < out->leaked_bytes) out->leaked_bytes = growth;
         before = bytes;
     }
 }
@@ -188,27 +256,42 @@ static void play_twice(const struct job *job, struct simulator *s, struct job_re
 /* `out` shows the seed and the statement in progress, in case the process dies. */
 static void play_earlier_seeds(const struct job *job, struct simulator *s, struct job_result *out) {
     uint64_t count = job->after != nullptr ? seed_list_count(job->after) : 0;
+    out->outcome.ignored = first_ignored(job);
     for (uint64_t i = 0; i < count; i++) {
         out->seed = seed_list_at(job->after, i);
         play_seed(job, s, out);
         simulator_stop(s);
-        out->runs = out->ignored_harm = out->steps = out->clock_us = 0;
-        out->warnings = (struct result_warnings){0};
     }
+}
+
+static enum outcome_kind kind_of_play(const struct play_result *play) {
+    if (play->outcome == PLAY_UNMET) return OUTCOME_UNMET;
+    if (play->outcome == PLAY_IMPOSSIBLE) return OUTCOME_IMPOSSIBLE;
+    return play->violation.is_found ? outcome_kind_of(play->violation.message) : OUTCOME_UNDECIDED;
+}
+
+static const struct outcome *attempt_play(void *context) {
+    const struct attempts *a = context;
+    struct job_result *out = a->result;
+    const struct violation *v = &out->play.violation;
+    if (a->job->finds_leaks) find_leaks(a->job, a->simulator, out);
+    else if (a->job->is_repeated) play_twice(a->job, a->simulator, out);
+    else play_seed(a->job, a->simulator, out);
+    out->has_failed = out->play.outcome != PLAY_PASSED;
+    out->has_finding = v->is_found;
+    out->outcome.kind = kind_of_play(&out->play);
+    out->outcome.result =
+        (struct run_result){.violation = *v,
+                            .steps = out->play.steps,
+                            .digest = out->play.digest,
+                            .circumstances = circumstances_of(&out->place.circumstances, v)};
+    outcome_name_checks(&out->outcome, a->job->named);
+    return failure_to_pass(a);
 }
 
 static void describe_play(const struct simulator *s, struct job_result *out) {
     const struct violation *v = &out->play.violation;
     struct run_result *r = &out->outcome.result;
-    out->has_failed = out->play.outcome != PLAY_PASSED;
-    out->has_finding = v->is_found;
-    out->outcome.kind = job_has_stalled(out) ? OUTCOME_STALLED
-                        : v->is_found        ? OUTCOME_VIOLATED
-                                             : OUTCOME_UNDECIDED;
-    *r = (struct run_result){.violation = *v,
-                             .steps = out->play.steps,
-                             .digest = out->play.digest,
-                             .circumstances = circumstances_of(&out->place.circumstances, v)};
     if (!out->has_failed && !v->is_found) return;
     struct text reason = text_begin(r->reason, sizeof r->reason);
     text_add(&reason, "%s", out->play.text);
@@ -225,17 +308,12 @@ static void play_seeds(const struct job *job, struct simulator *s, struct observ
     s->screens_stalls = job->screens_stalls;
     play_earlier_seeds(job, s, out);
     s->cluster->observer = observer;
-    out->seed = job->first;
-    if (job->finds_leaks) find_leaks(job, s, out);
-    else if (job->is_repeated) play_twice(job, s, out);
-    else play_seed(job, s, out);
-    while (out->play.outcome == PLAY_PASSED && out->seed < job->last) {
+    for (out->seed = job->first;; out->seed++) {
+        run_attempts((struct attempts){job, s, out, nullptr}, attempt_play);
+        count_play(s, out);
+        if (out->seed == job->last || (out->has_failed && !job_pass_known(job, out))) break;
         simulator_stop(s);
-        out->seed++;
-        play_seed(job, s, out);
     }
-    violation_name(&out->play.violation,
-                   job->named | check_list_named(job->scenario) | expected_checks(job));
     describe_play(s, out);
 }
 
@@ -248,7 +326,8 @@ void job_run_in_child(const struct job *job, struct job_result *out) {
     struct observer *observer = job->observer;
     supervisor_simulator_new(
         &s, job->impl, is_scenario && job->enabled == 0 ? CHECK_ALL : job->enabled, &out->place);
-    if (job->passes_warning) s.warning = &out->warning;
+    if (job->passes_warnings) s.warnings = &out->passed;
+    assert(job->trace == nullptr || job->known == nullptr);
     if (job->trace != nullptr) {
         trace = *job->trace;
         if (is_scenario) trace.names = (struct operation_names){job_name_of, job->scenario};
@@ -271,7 +350,7 @@ void job_run_in_child(const struct job *job, struct job_result *out) {
 void job_record_crash(const struct subprocess *child, struct job_result *r) {
     r->has_failed = r->has_died = r->has_finding = true;
     /* A death after the end of a run replaces its finding. */
-    r->outcome = (struct outcome){.nodes = r->outcome.nodes};
+    r->outcome = (struct outcome){.nodes = r->outcome.nodes, .ignored = r->outcome.ignored};
     r->outcome.seed = r->seed;
     supervisor_report(child, &r->place, &r->outcome);
     snprintf(r->description.backtrace, sizeof r->description.backtrace, "%.*s",
@@ -345,4 +424,15 @@ bool job_run(const struct job *job, struct job_result *out) {
     *out = *shared;
     shared_memory_free(shared, sizeof *shared);
     return is_good;
+}
+
+struct ignored job_find_ignored(struct job job, const struct known_list *known) {
+    static struct job_result result;
+    job.known = known;
+    job.last = job.first;
+    job.trace = nullptr;
+    job.is_quiet = true;
+    job.is_unforked = false;
+    return known_has_harmless(known) && job_run(&job, &result) ? result.outcome.ignored
+                                                               : first_ignored(&job);
 }

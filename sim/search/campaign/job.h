@@ -4,6 +4,7 @@
 #define JOB_H
 
 #include "campaign.h"
+#include "known.h"
 #include "run/scenario/scenario_play.h"
 #include "supervisor.h"
 
@@ -18,10 +19,15 @@ enum job_verdict {
  * or a file. All pointers but `impl` may be nullptr. */
 struct job {
     const struct node_impl *impl;
-    check_set enabled;    /* Checks. For a scenario, 0 means all. */
-    check_set named;      /* As in struct campaign. A scenario may name more. */
-    bool passes_warning;  /* The runs continue past their first early warning. */
-    uint64_t first, last; /* Seeds, both included. */
+    check_set enabled;             /* Checks. For a scenario, 0 means all. */
+    check_set named;               /* As in struct campaign. */
+    bool passes_warnings;          /* The runs continue past early warnings. */
+    const struct ignored *ignored; /* Besides those of the configuration or the scenario. */
+    /* A run starts again past each harmless finding, and the next seed follows any other known one. A job with
+     * a trace has no such list, because it would show each attempt; see job_find_ignored(). */
+    const struct known_list *known;
+    const struct known_entry *until; /* Its findings end a run, even if they are harmless. */
+    uint64_t first, last;            /* Seeds, both included. */
     uint32_t hang_seconds;
     bool is_quiet;    /* Discards the output of nodes, because an earlier job has printed it. */
     bool is_unforked; /* For a debugger: it runs in this process, which a crash then ends. */
@@ -43,11 +49,11 @@ struct job {
     const struct seed_list *after; /* These run first, and their results are ignored. */
     enum job_verdict verdict;
     enum check_id check;
-    uint32_t observe;              /* As in struct play_options. */
-    const struct ignored *ignored; /* As in struct play_options. */
-    bool finds_leaks;              /* Repeats the first seed to see whether the heap grows. */
-    bool is_repeated;              /* Runs the first seed twice, with the heap in another state. */
-    bool screens_stalls;           /* As in struct simulator. */
+    uint32_t observe; /* As in struct play_options. */
+
+    bool finds_leaks;    /* Repeats the first seed to see whether the heap grows. */
+    bool is_repeated;    /* Runs the first seed twice, with the heap in another state. */
+    bool screens_stalls; /* As in struct simulator. */
 };
 
 /* Returns a quiet job for the campaign's seed. `record` may be nullptr. */
@@ -80,9 +86,13 @@ struct job_result {
     /* This differs from `has_failed` only for a scenario. There it means a death or a violation, even
      * an expected one. */
     bool has_finding;
-    struct outcome outcome;         /* The end of the last run, even if that has passed. */
-    struct passed_warning warning;  /* That of a job with `passes_warning`. */
-    struct description description; /* The nodes after a failure, or an expected violation. */
+    struct outcome outcome;        /* The end of the last run, even if that has passed. */
+    struct passed_warnings passed; /* Those of that run, with `passes_warnings`. */
+    /* By the index of their entries: the runs that have continued past a harmless finding, and those
+     * before the last one that have ended in a known finding. */
+    uint32_t accepted[KNOWN_ENTRIES_MAX];
+    const struct known_entry *known; /* That of the last run of the second kind, or nullptr. */
+    struct description description;  /* The nodes after a failure, or an expected violation. */
 
     /* These describe a scenario. */
     uint64_t runs;         /* The number of seeds that were run. */
@@ -90,6 +100,7 @@ struct job_result {
     struct result_warnings warnings;
     struct judged judged;
     uint64_t steps, clock_us; /* Sums over them. */
+    double seconds;           /* Set by scenario_batch.h: the time of all its processes. */
     uint64_t leaked_bytes;    /* `finds_leaks`: the bytes that each run leaks. */
     uint64_t first_digest;    /* `is_repeated`: that of the first of the two runs. */
     struct play_result play;  /* The result of the last seed. */
@@ -108,10 +119,13 @@ void job_record_crash(const struct subprocess *child, struct job_result *r);
 /* The same with a result in shared memory, which an observer may read while the job runs. */
 bool job_run_shared(const struct job *job, struct job_result *shared);
 
-/* Returns true if the liveness phase did not reach its goal. */
-static inline bool job_has_stalled(const struct job_result *r) {
-    const struct violation *v = &r->play.violation;
-    return r->play.outcome == PLAY_VIOLATED && v->is_found && v->check == CHECK_PROGRESS;
-}
+/* If the last run has ended in a known finding, this counts it and returns true. The next seed may then follow. */
+bool job_pass_known(const struct job *job, struct job_result *r);
+
+/* Adds the runs that the job has accepted to the counts of their entries. */
+void job_count_known(const struct job_result *r, const struct known_list *known);
+
+/* Returns all that the job's first seed ignores once it has passed its harmless findings. It runs that seed if any entry is harmless. */
+struct ignored job_find_ignored(struct job job, const struct known_list *known);
 
 #endif

@@ -264,8 +264,30 @@ struct known_entry *known_find(const struct known_list *list, const struct outco
 struct known_entry *known_find_harmless(const struct known_list *list,
                                         const struct outcome *outcome) {
     struct known_entry *entry =
-        outcome->kind == OUTCOME_VIOLATED ? known_find(list, outcome) : nullptr;
+        outcome_breaks_rule(outcome->kind) ? known_find(list, outcome) : nullptr;
     return entry != nullptr && entry->is_harmless ? entry : nullptr;
+}
+
+bool known_has_harmless(const struct known_list *list) {
+    for (size_t i = 0; list != nullptr && i < list->count; i++)
+        if (list->entries[i].is_harmless) return true;
+    return false;
+}
+
+bool known_ends_run(const struct known_list *list, const struct passed_warning *w) {
+    const struct known_entry *entry = known_find_signature(list, w->signature, &w->circumstances);
+    return entry != nullptr && !entry->is_harmless;
+}
+
+void known_drop_harmless(const struct known_list *list, struct passed_warnings *warnings) {
+    uint32_t kept = 0;
+    for (const struct passed_warning *w = warnings->items; w < warnings->items + warnings->count;
+         w++) {
+        const struct known_entry *entry =
+            known_find_signature(list, w->signature, &w->circumstances);
+        if (entry == nullptr || !entry->is_harmless) warnings->items[kept++] = *w;
+    }
+    warnings->count = kept;
 }
 
 bool known_has_signature(const struct known_list *list, const char *signature) {
@@ -287,11 +309,8 @@ void known_explain(const struct known_list *list, const char *signature,
     }
 }
 
-/* The first runs of a frequent entry would nearly all show its own bug, so only its rate guards it. */
 bool known_needs_shrinking(const struct known_entry *entry) {
-    constexpr int RARE_ONE_IN = 100;
-    return entry->conditions.count > 0 && entry->rate.runs <= entry->rate.seeds / RARE_ONE_IN &&
-           pattern_is_about_safety(entry->pattern);
+    return entry->conditions.count > 0 && pattern_is_about_safety(entry->pattern);
 }
 
 /* A long run meets most conditions by accident, and loses them as it is shrunk. If no entry accepts the

@@ -82,6 +82,13 @@ struct known_entry *known_find(const struct known_list *list, const struct outco
 /* Returns the entry that accepts the finding if it lets the run continue, or else nullptr. */
 struct known_entry *known_find_harmless(const struct known_list *list,
                                         const struct outcome *outcome);
+bool known_has_harmless(const struct known_list *list);
+
+/* For a run that has continued past early warnings: whether this one would have ended it as a known finding. */
+bool known_ends_run(const struct known_list *list, const struct passed_warning *w);
+/* Removes those that it would have ignored. */
+void known_drop_harmless(const struct known_list *list, struct passed_warnings *warnings);
+
 /* True if the pattern of an entry matches, whatever its conditions. */
 bool known_has_signature(const struct known_list *list, const char *signature);
 /* Adds a line for each entry whose pattern matches, with the condition that the run does not meet. */

@@ -115,7 +115,7 @@ bool known_rate_is_surprising(const struct known_entry *entry) {
 static enum exit_code exit_code_of_entry(const struct known_entry *entry) {
     char pattern[KNOWN_LINE_MAX];
     snprintf(pattern, sizeof pattern, "%.*s", (int)strcspn(entry->name, " "), entry->name);
-    return pattern_exit_code(pattern);
+    return exit_code_of_kind(pattern_kind(pattern), false);
 }
 
 void known_rate_report(const struct known_list *list, const struct known_entry *entry,

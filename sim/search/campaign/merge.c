@@ -130,7 +130,7 @@ static void match_entry(const struct known_list *list, struct listed_finding *p)
 static bool is_accepted(struct merge *m, struct listed_finding *p) {
     const struct known_list *list = m->input->known;
     struct merged_finding f;
-    if (p->known == nullptr) return false;
+    if (p->known == nullptr || !p->is_shrunk) return p->known != nullptr;
     merged_finding_load(&f, p);
     p->has_other_cause = known_has_other_cause(list, p->known, f.signature,
                                                &f.outcome.result.circumstances, &f.shrunk);
@@ -140,13 +140,13 @@ static bool is_accepted(struct merge *m, struct listed_finding *p) {
     return !p->has_other_cause;
 }
 
-/* A campaign tests only some runs of an entry too, so one tested run is enough to avoid a warning. */
+/* A campaign tests only some runs of an entry too, so one tested run is enough. */
 static void report_untested(struct merge *m, const struct known_entry *entry) {
     const struct known_list *list = m->input->known;
     const struct listed_finding *untested = nullptr;
     bool is_tested = false;
     for (const struct listed_finding *f = m->findings; f < m->findings + m->finding_count; f++) {
-        if (f->known != entry) continue;
+        if (f->known != entry || f->found_after != nullptr) continue;
         if (f->is_shrunk) is_tested = true;
         else if (untested == nullptr) untested = f;
     }
@@ -156,10 +156,35 @@ static void report_untested(struct merge *m, const struct known_entry *entry) {
                      ", may have met its conditions by accident",
                      list->path, entry->line, untested->seed);
     else if (untested != nullptr)
-        verdict_add(&m->verdict, EXIT_PASSED, "known-conditions",
+        verdict_add(&m->verdict, EXIT_UNREACHED, "known-conditions",
                     "%s:%u: no shard has shrunk a run of %s, so a new bug may have met its "
                     "conditions by accident, as in seed %" PRIu64 "; give --known to the shards",
                     list->path, entry->line, entry->name, untested->seed);
+}
+
+/* REQUIRES: the findings are sorted. Returns that of the seed after which the search has found this one. */
+static struct listed_finding *find_warning(const struct merge *m,
+                                           const struct listed_finding *later) {
+    for (struct listed_finding *f = m->findings; f < m->findings + m->finding_count; f++)
+        if (f->seed == later->seed && strcmp(f->signature, later->found_after) == 0) return f;
+    return nullptr;
+}
+
+void merge_mark_listed(struct merge *m) {
+    for (const struct listed_finding *f = m->findings; f < m->findings + m->finding_count; f++) {
+        struct listed_finding *warning = f->lists_warning ? find_warning(m, f) : nullptr;
+        if (warning != nullptr) warning->is_listed = true;
+    }
+}
+
+/* With the file, the campaign would have ended the run at a known warning, and would not have searched past it. */
+static void accept_with_warning(const struct merge *m, struct listed_finding *later) {
+    const struct listed_finding *warning = later->lists_warning ? find_warning(m, later) : nullptr;
+    if (later->known != nullptr || warning == nullptr || warning->known == nullptr ||
+        warning->known->is_harmless)
+        return;
+    later->known = warning->known;
+    later->is_shrunk = false;
 }
 
 /* Removes the known findings. A shard that stopped at one has not run its other seeds. */
@@ -168,6 +193,7 @@ static void accept_known(struct merge *m) {
     size_t kept = 0;
     for (size_t i = 0; i < m->finding_count && list->count > 0; i++)
         match_entry(list, &m->findings[i]);
+    for (size_t i = 0; i < m->finding_count; i++) accept_with_warning(m, &m->findings[i]);
     for (size_t i = 0; i < list->count && m->finding_count > 0; i++)
         if (known_needs_shrinking(&list->entries[i])) report_untested(m, &list->entries[i]);
     for (size_t i = 0; i < m->finding_count; i++) {
@@ -177,15 +203,19 @@ static void accept_known(struct merge *m) {
             m->findings[kept++] = *f;
             continue;
         }
-        known_count(f->known, f->seed, is_rated(m, f));
-        m->result.known++;
-        m->result.tally.failures -= m->result.tally.failures > 0; /* Its shard may be missing. */
+        if (f->found_after == nullptr) {
+            known_count(f->known, f->seed, is_rated(m, f));
+            m->result.known++;
+            m->result.tally.failures -=
+                m->result.tally.failures > 0; /* Its shard may be missing. */
+        }
         listed_finding_free(f);
     }
     if (kept < m->finding_count && m->shard_count > 0 && !m->campaign.keep_going && kept == 0)
         verdict_add(&m->verdict, EXIT_UNREACHED, "incomplete-shard",
                     "a shard stopped at a known finding; run it again with --known");
     m->result.findings = m->finding_count = kept;
+    merge_mark_listed(m);
     shorten_stems(m);
 }
 
@@ -199,7 +229,9 @@ size_t merge_group(const struct merge *m, size_t begin, const struct listed_find
     for (; end < m->finding_count &&
            strcmp(m->findings[end].signature, m->findings[begin].signature) == 0;
          end++)
-        if (m->findings[end].scenario_lines < (*shortest)->scenario_lines)
+        if ((*shortest)->is_listed ||
+            (!m->findings[end].is_listed &&
+             m->findings[end].scenario_lines < (*shortest)->scenario_lines))
             *shortest = &m->findings[end];
     return end - begin;
 }
@@ -256,7 +288,7 @@ static void check_records(struct merge *m, const struct merged_shard *summary) {
     for (size_t i = 0; i < m->finding_count; i++) {
         uint64_t seed = m->findings[i].seed;
         has_trial |= is_of_trial(m, &m->findings[i]);
-        records += seed >= c->first && seed <= c->last &&
+        records += m->findings[i].found_after == nullptr && seed >= c->first && seed <= c->last &&
                    (seed - c->first) % c->shards == summary->shard - 1;
     }
     if (records + has_trial >= summary->failures) return;
@@ -701,18 +733,4 @@ void merge_free(struct merge *m) {
     free(m->node_name);
     free(m->build);
     verdict_free(&m->verdict);
-}
-
-/* Each shard searches for the harm of an early warning by itself, so the worst result counts. */
-const char *merge_group_verdict(const struct listed_finding *group, size_t count) {
-    const struct listed_finding *worst = group;
-    for (const struct listed_finding *f = group; f < group + count; f++)
-        if (worst->code != EXIT_VIOLATED &&
-            (f->code == EXIT_VIOLATED || f->kind == OUTCOME_STALLED))
-            worst = f;
-    struct merged_finding loaded;
-    merged_finding_load(&loaded, worst);
-    const char *verdict = outcome_verdict(&loaded.outcome);
-    merged_finding_free(&loaded);
-    return verdict;
 }

@@ -18,9 +18,10 @@ void merge_free(struct merge *m);
 bool merge_has_base(const struct merge *m);
 
 /* Returns the size of the group of findings that starts at that index, and finds its member with
- * the shortest scenario. */
+ * the shortest scenario. That is a listed one only if all are. */
 size_t merge_group(const struct merge *m, size_t begin, const struct listed_finding **shortest);
-/* Returns the outcome_verdict() of the worst finding of a group. */
-const char *merge_group_verdict(const struct listed_finding *group, size_t count);
+
+/* Sets `is_listed` once the accepted findings are removed. */
+void merge_mark_listed(struct merge *m);
 
 #endif

@@ -50,9 +50,7 @@ static bool read_kind(struct json_object *record, struct outcome *out) {
         is_known = strcmp(kind, outcome_kind_name(out->kind)) == 0;
     }
     struct violation *v = &out->result.violation;
-    v->needs_harm = kind != nullptr && check != nullptr && strcmp(kind, "suspect") == 0;
-    if (v->needs_harm) out->kind = OUTCOME_VIOLATED;
-    is_known |= v->needs_harm;
+    out->is_named = json_is_true(json_member(record, "named"));
     if (is_known) v->is_found = check_find(check, &v->check);
     is_known = is_known && strcmp(check, outcome_name(out)) == 0;
     return is_known && json_number(json_member(record, "seed"), &out->seed);
@@ -121,7 +119,22 @@ static bool read_finding(struct listed_finding *out, struct json_object *record,
 }
 
 void listed_finding_free(struct listed_finding *p) {
-    free(p->signature), free(p->build), free(p->profile), free(p->copy);
+    free(p->found_after), free(p->signature), free(p->build), free(p->profile), free(p->copy);
+}
+
+static char *read_warnings(struct json_object *warnings) {
+    char lines[PASSED_WARNINGS_MAX * 2 * VIOLATION_TEXT_SIZE];
+    struct text t = text_begin(lines, sizeof lines);
+    for (size_t i = 0; i < json_length(warnings); i++) {
+        struct json_object *w = json_element(warnings, i);
+        const char *signature = json_member_text(w, "signature"),
+                   *text = json_member_text(w, "text");
+        uint64_t step;
+        if (signature != nullptr && text != nullptr && json_number(json_member(w, "step"), &step))
+            text_add(&t, "step %" PRIu64 ": %s %s: %s\n", step, outcome_kind_name(OUTCOME_SUSPECT),
+                     signature, text);
+    }
+    return t.length > 0 ? exit_if_null(strdup(lines)) : nullptr;
 }
 
 void merged_finding_load(struct merged_finding *out, const struct listed_finding *p) {
@@ -138,6 +151,7 @@ void merged_finding_load(struct merged_finding *out, const struct listed_finding
         p->has_other_cause ? out->shrunk : circumstances_read(json_member(record, "circumstances"));
     out->known_line = json_member_copy(record, "known_line");
     out->text = json_member_copy(record, "text");
+    out->warnings = read_warnings(json_member(record, "warnings"));
     out->again = json_member_copy(record, "again");
     out->scenario = json_member_copy(record, "scenario_text");
     out->report = find_file(json_member_copy(record, "report"), p->place.file);
@@ -147,15 +161,33 @@ void merged_finding_load(struct merged_finding *out, const struct listed_finding
 
 void merged_finding_free(struct merged_finding *f) {
     free(f->text), free(f->again), free(f->scenario), free(f->known_line);
-    free(f->report), free(f->saved_run);
+    free(f->report), free(f->saved_run), free(f->warnings);
 }
 
-static bool add_finding(struct merge *m, struct json_object *record, const char *text,
-                        struct record_place place) {
-    struct listed_finding f;
-    if (!read_finding(&f, record, text, place)) return false;
+static void append_finding(struct merge *m, struct listed_finding f) {
     m->findings = grow(m->findings, m->finding_count, sizeof f);
     m->findings[m->finding_count++] = f;
+}
+
+/* The record of a search's finding contains that of its seed. */
+static bool add_finding(struct merge *m, struct json_object *record, const char *text,
+                        struct record_place place) {
+    struct listed_finding f, own;
+    struct json_object *warning = json_member(record, "found_after");
+    if (warning != nullptr) {
+        const char *own_text =
+            json_object_to_json_string_ext(warning, JSON_C_TO_STRING_NOSLASHESCAPE);
+        if (json_member_text(warning, "signature") == nullptr ||
+            !read_finding(&own, warning, own_text,
+                          (struct record_place){place.file, -1, strlen(own_text)}))
+            return false;
+        own.scenario_lines = SIZE_MAX; /* So a record of its own replaces it. */
+        append_finding(m, own);
+    }
+    if (!read_finding(&f, record, text, place)) return false;
+    if (warning != nullptr) f.found_after = exit_if_null(strdup(own.signature));
+    f.lists_warning = warning != nullptr && json_is_true(json_member(warning, "listed"));
+    append_finding(m, f);
     return true;
 }
 

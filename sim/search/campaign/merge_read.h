@@ -41,8 +41,12 @@ struct listed_finding {
     enum outcome_kind kind;
     enum exit_code code;
     enum check_id check; /* CHECK_COUNT: none has fired. */
-
+    /* A search has found it, after the seed's own finding with this signature; nullptr: it is the seed's own. */
+    char *found_after;
+    bool
+        lists_warning; /* Its shrunk run has that warning, so the shard has shown only this finding. */
     /* The merge sets these. */
+    bool is_listed;            /* It is such a warning, and is only counted. */
     struct known_entry *known; /* The entry that its own run matches, or nullptr. */
     bool is_shrunk;       /* Set with `known`: the circumstances of its shrunk run are known. */
     bool has_other_cause; /* They do not match that entry, and replace those of its own run. */
@@ -59,6 +63,7 @@ struct merged_finding {
     struct circumstances shrunk; /* Those of its shrunk run; they may be unknown. */
     const char *signature;
     char *text, *again, *scenario, *known_line;
+    char *warnings;           /* A line for each one that has preceded it. */
     char *report, *saved_run; /* Paths that are valid in our working directory. */
 };
 

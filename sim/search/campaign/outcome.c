@@ -9,11 +9,23 @@
 #include "base/common/json_writer.h"
 #include "base/common/text.h"
 
+enum outcome_kind outcome_kind_of(enum message_id message) {
+    if (message_table[message].check == CHECK_PROGRESS) return OUTCOME_STALLED;
+    return message_is_suspect(message) ? OUTCOME_SUSPECT : OUTCOME_VIOLATED;
+}
+
+void outcome_name_checks(struct outcome *outcome, check_set named) {
+    const struct violation *v = &outcome->result.violation;
+    outcome->is_named = v->is_found && (named & check_bit(v->check));
+}
+
 bool outcome_classify(struct outcome *outcome) {
     switch (outcome->result.outcome) {
     case RUN_PASSED: return false;
-    case RUN_VIOLATED: outcome->kind = OUTCOME_VIOLATED; return true;
-    case RUN_STALLED: outcome->kind = OUTCOME_STALLED; return true;
+    case RUN_VIOLATED:
+    case RUN_STALLED:
+        outcome->kind = outcome_kind_of(outcome->result.violation.message);
+        return true;
     case RUN_UNDECIDED: outcome->kind = OUTCOME_UNDECIDED; return true;
     case RUN_DIVERGED: outcome->kind = OUTCOME_NONDETERMINISTIC; return true;
     }
@@ -54,9 +66,11 @@ bool outcome_original(const struct outcome *outcome, struct outcome *out) {
 
 const char *outcome_kind_name(enum outcome_kind kind) {
     static const char *const names[] = {
-        [OUTCOME_VIOLATED] = "violation",  [OUTCOME_STALLED] = "stalled",
-        [OUTCOME_UNDECIDED] = "undecided", [OUTCOME_NONDETERMINISTIC] = "nondeterminism",
-        [OUTCOME_ABORTED] = "aborted",     [OUTCOME_HUNG] = "hung",
+        [OUTCOME_VIOLATED] = "violation",    [OUTCOME_STALLED] = "stalled",
+        [OUTCOME_UNDECIDED] = "undecided",   [OUTCOME_NONDETERMINISTIC] = "nondeterminism",
+        [OUTCOME_ABORTED] = "aborted",       [OUTCOME_HUNG] = "hung",
+        [OUTCOME_SUSPECT] = "suspect",       [OUTCOME_UNMET] = "unmet",
+        [OUTCOME_IMPOSSIBLE] = "impossible",
     };
     return names[kind];
 }
@@ -107,35 +121,30 @@ void signature_put(struct json_writer *w, const char *signature) {
     json_put_string(w, "variant", signature[length] != 0 ? signature + length + 1 : nullptr);
 }
 
-const char *outcome_verdict(const struct outcome *outcome) {
-    return outcome->kind == OUTCOME_VIOLATED ? violation_verdict(&outcome->result.violation)
-                                             : outcome_kind_name(outcome->kind);
+bool outcome_may_lead_to_harm(const struct outcome *outcome) {
+    return outcome->kind == OUTCOME_SUSPECT && !outcome->is_named &&
+           message_warns_early(outcome->result.violation.message);
 }
 
 /* A breach of an interface harms no client, and a hang cannot be shrunk. */
-struct harm outcome_as_harm(const struct outcome *outcome) {
-    const struct violation *v = &outcome->result.violation;
-    const struct violation_message *m = &message_table[v->message];
-    struct harm harm = {.step = outcome->result.steps};
-    char signature[OUTCOME_SIGNATURE_MAX];
-    if (outcome->kind == OUTCOME_ABORTED ||
-        (outcome->kind == OUTCOME_VIOLATED && m->basis == BASIS_PAPER &&
-         m->class != CLASS_INTERFACE))
-        harm.kind = HARM_VIOLATION;
-    else if (outcome->kind == OUTCOME_STALLED && !message_has(v->message, IS_MINOR))
-        harm.kind = HARM_STALL;
-    outcome_signature(outcome, signature);
-    struct text t = text_begin(harm.signature, sizeof harm.signature);
-    text_add(&t, "%s", signature);
-    return harm;
+enum harm outcome_harm(const struct outcome *outcome) {
+    const enum message_id message = outcome->result.violation.message;
+    if (outcome->kind == OUTCOME_ABORTED) return HARM_VIOLATION;
+    if (outcome->kind == OUTCOME_STALLED)
+        return message_has(message, IS_MINOR) ? HARM_NONE : HARM_STALL;
+    return outcome->kind == OUTCOME_VIOLATED && message_table[message].class != CLASS_INTERFACE
+               ? HARM_VIOLATION
+               : HARM_NONE;
 }
 
-enum exit_code exit_code_of(const struct outcome *outcome) {
-    switch (outcome->kind) {
+enum exit_code exit_code_of_kind(enum outcome_kind kind, bool is_named) {
+    switch (kind) {
+    case OUTCOME_SUSPECT: return is_named ? EXIT_VIOLATED : EXIT_UNREACHED;
     case OUTCOME_VIOLATED:
-        return violation_is_unproved(&outcome->result.violation) ? EXIT_UNREACHED : EXIT_VIOLATED;
     case OUTCOME_ABORTED:
-    case OUTCOME_HUNG: return EXIT_VIOLATED;
+    case OUTCOME_HUNG:
+    case OUTCOME_UNMET:
+    case OUTCOME_IMPOSSIBLE: return EXIT_VIOLATED;
     case OUTCOME_STALLED:
     case OUTCOME_UNDECIDED: return EXIT_UNREACHED;
     case OUTCOME_NONDETERMINISTIC: return EXIT_NONDETERMINISTIC;

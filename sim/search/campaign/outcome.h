@@ -7,13 +7,18 @@
 #include "run/seed/run.h"
 #include "seed_list.h"
 
+/* Each kind has one word, which every command and format uses. */
 enum outcome_kind {
     OUTCOME_VIOLATED,
+    OUTCOME_SUSPECT, /* See message_is_suspect(). */
     OUTCOME_STALLED,
     OUTCOME_UNDECIDED,
     OUTCOME_NONDETERMINISTIC, /* Two runs of the same seed differ. */
     OUTCOME_ABORTED,          /* The process died, for example of an assertion or a signal. */
-    OUTCOME_HUNG
+    OUTCOME_HUNG,
+    /* Only a test can end in these ways. */
+    OUTCOME_UNMET,
+    OUTCOME_IMPOSSIBLE
 };
 
 constexpr int OUTCOME_SIGNATURE_MAX = 64 + CRASH_SITE_MAX;
@@ -36,6 +41,7 @@ struct divergence {
 struct outcome {
     uint64_t seed;
     enum outcome_kind kind;
+    bool is_named; /* The user has named the failed check in --check. */
     uint32_t nodes;
     struct run_result result;   /* Incomplete if the process crashed or hung. */
     struct cluster_place place; /* OUTCOME_ABORTED, OUTCOME_HUNG: the last call of a node. */
@@ -45,7 +51,7 @@ struct outcome {
     char site[CRASH_SITE_MAX];          /* OUTCOME_ABORTED: see crash.h; empty if it is unknown. */
     char limit[LIMIT_TEXT_SIZE];        /* OUTCOME_ABORTED, OUTCOME_HUNG: see limit.h. */
     bool is_unrepeated;                 /* The seed was run again and did not fail. */
-    struct ignored ignored; /* In a campaign: the signatures that its run has ignored. */
+    struct ignored ignored;             /* The signatures that its run has ignored. */
     uint32_t kills; /* The number of times that the run was killed externally and restarted. */
     /* Set for OUTCOME_NONDETERMINISTIC, unless the finding is that a replay has deviated from its
      * recorded choices. If it is set, the other members describe the first of the two runs that
@@ -72,11 +78,31 @@ void outcome_diverge(struct outcome *first, bool has_failed, const struct outcom
 /* Returns false unless the finding is a divergence in which a run failed. `out` gets that failure. */
 [[nodiscard]] bool outcome_original(const struct outcome *outcome, struct outcome *out);
 
-enum exit_code exit_code_of(const struct outcome *outcome);
-/* Returns the name of its kind, but for an early warning that of violation_verdict(). */
-const char *outcome_verdict(const struct outcome *outcome);
-/* Returns the harm that the failure is if it follows an early warning. The caller adds its text. */
-struct harm outcome_as_harm(const struct outcome *outcome);
+/* Returns the kind of a run that has ended with this message. */
+enum outcome_kind outcome_kind_of(enum message_id message);
+
+/* True for a violation and for a suspect. */
+static inline bool outcome_breaks_rule(enum outcome_kind kind) {
+    return kind == OUTCOME_VIOLATED || kind == OUTCOME_SUSPECT;
+}
+
+/* Sets `is_named` if the failed check is one of these. */
+void outcome_name_checks(struct outcome *outcome, check_set named);
+
+/* No other function turns a failure into an exit status. */
+enum exit_code exit_code_of_kind(enum outcome_kind kind, bool is_named);
+
+static inline enum exit_code exit_code_of(const struct outcome *outcome) {
+    return exit_code_of_kind(outcome->kind, outcome->is_named);
+}
+
+/* True if the run has ended at an early warning whose check the user has not named. */
+bool outcome_may_lead_to_harm(const struct outcome *outcome);
+
+/* The failures that raftsim looks for after such a warning. A later one is graver. */
+enum harm { HARM_NONE, HARM_STALL, HARM_VIOLATION };
+enum harm outcome_harm(const struct outcome *outcome);
+
 const char *outcome_kind_name(enum outcome_kind kind);
 /* Returns the name of the check that fired, or else the name of the kind. */
 const char *outcome_name(const struct outcome *outcome);

@@ -128,15 +128,14 @@ bool pattern_is_about_safety(const char *pattern) {
     return glob(pattern, strcspn(pattern, "/"), outcome_kind_name(OUTCOME_ABORTED));
 }
 
-enum exit_code pattern_exit_code(const char *pattern) {
+enum outcome_kind pattern_kind(const char *pattern) {
     const check_set check = pattern_check(pattern);
-    if (check == check_bit(CHECK_PROGRESS) ||
-        strcmp(pattern, outcome_kind_name(OUTCOME_UNDECIDED)) == 0)
-        return EXIT_UNREACHED;
-    if (check == 0 || strchr(pattern, '/') == nullptr) return EXIT_VIOLATED;
+    if (check == check_bit(CHECK_PROGRESS)) return OUTCOME_STALLED;
+    if (strcmp(pattern, outcome_kind_name(OUTCOME_UNDECIDED)) == 0) return OUTCOME_UNDECIDED;
+    if (check == 0 || strchr(pattern, '/') == nullptr) return OUTCOME_VIOLATED;
     for (unsigned i = 0; i < MESSAGE_COUNT; i++)
-        if (matches_message(pattern, i) && !message_needs_harm(i)) return EXIT_VIOLATED;
-    return EXIT_UNREACHED;
+        if (matches_message(pattern, i) && !message_is_suspect(i)) return OUTCOME_VIOLATED;
+    return OUTCOME_SUSPECT;
 }
 
 /* The kind of a panic may have further parts, such as the function in which a server has exited. */

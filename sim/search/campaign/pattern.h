@@ -4,6 +4,7 @@
 
 #include "base/common/violation.h"
 #include "base/os/exit_code.h"
+#include "outcome.h"
 
 /* Returns the reason why a file may not have the pattern, or nullptr if it is valid. */
 const char *pattern_problem(const char *pattern);
@@ -15,7 +16,7 @@ check_set pattern_check(const char *pattern);
 bool pattern_is_ignorable(const char *pattern);
 /* True if the valid pattern matches a crash, or a violation that is not about progress or availability. */
 bool pattern_is_about_safety(const char *pattern);
-/* Returns the worst exit code of a finding that the pattern or signature matches, if no harm has been shown. */
-enum exit_code pattern_exit_code(const char *pattern);
+/* Returns the gravest kind of a finding that the pattern or signature matches. */
+enum outcome_kind pattern_kind(const char *pattern);
 
 #endif

@@ -8,31 +8,27 @@
 
 #include "job.h"
 
-/* The result of a job. */
-struct batch_result {
-    uint64_t runs, steps, clock_us;   /* Sums over the seeds up to the one that failed, if any. */
-    uint64_t ignored_harm;            /* The same sum, of job_result.ignored_harm. */
-    double seconds;                   /* Wall-clock time, summed over the processes. */
-    const struct job_result *failure; /* nullptr: every seed passed. */
-    guarantee_set broken;             /* As in the play_result of the last seed. */
-    size_t broken_at;
-    uint32_t skipped; /* The impossible actions of a regression test in the last seed. */
-    struct result_warnings warnings;
-    struct judged judged;
-};
-
 struct scenario_batch {
-    const struct job *jobs; /* None is quiet, and all have the same hang_seconds. */
+    /* All have the same hang_seconds. One without a scenario is not run, and has an empty result. */
+    const struct job *jobs;
     size_t count;
     uint32_t workers; /* 1..CAMPAIGN_WORKERS_MAX; 0: the jobs run in this process. */
-    /* Called for each job, in their order. */
-    void (*finished)(void *context, size_t job, const struct batch_result *result);
+    /* The jobs are raftsim's own tests, with one seed each. They may share a process, so whoever gets a
+     * result must ask confirmation_has_failed(). */
+    bool is_suite;
+    /* Each slice gets a copy of this observer, whose struct has that size; may be nullptr. */
+    const struct observer *observer;
+    size_t observer_size;
+    /* Called for each job, in their order, with the sums of its slices and the end of the last one. False
+     * ends the batch. */
+    bool (*finished)(void *context, size_t job, const struct job_result *result,
+                     const struct observer *observer);
     void *context;
     uint64_t rest_runs,
         rest_steps; /* Set by scenario_batch_run(): of jobs that were interrupted. */
 };
 
-/* Returns false, with os_error set, on failure. Stops early when interrupt_signal is set. */
-[[nodiscard]] bool scenario_batch_run(struct scenario_batch *pool);
+/* Returns false after Ctrl-C, if `finished` does, or with os_error set. */
+[[nodiscard]] bool scenario_batch_run(struct scenario_batch *batch);
 
 #endif

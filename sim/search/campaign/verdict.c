@@ -51,20 +51,22 @@ void verdict_add_warning(struct verdict *v, enum exit_code strict_code, const ch
     va_end(args);
 }
 
+void verdict_note_briefly(struct verdict *v, const char *text, const char *brief) {
+    for (size_t i = 0; i < v->note_count; i++)
+        if (strcmp(v->notes[i].text, text) == 0) return;
+    v->notes = exit_if_null(realloc(v->notes, (v->note_count + 1) * sizeof *v->notes));
+    v->notes[v->note_count++] = (struct verdict_note){
+        exit_if_null(strdup(text)), brief != nullptr ? exit_if_null(strdup(brief)) : nullptr};
+    if (!v->is_summing) v->own_note_count = v->note_count;
+}
+
 void verdict_note(struct verdict *v, const char *format, ...) {
     va_list args;
     va_start(args, format);
     char *text = format_text(format, args);
     va_end(args);
-    for (size_t i = 0; i < v->note_count; i++) {
-        if (strcmp(v->notes[i], text) != 0) continue;
-        free(text);
-        return;
-    }
-    v->notes =
-        (char **)exit_if_null(realloc((void *)v->notes, (v->note_count + 1) * sizeof *v->notes));
-    v->notes[v->note_count++] = text;
-    if (!v->is_summing) v->own_note_count = v->note_count;
+    verdict_note_briefly(v, text, nullptr);
+    free(text);
 }
 
 bool verdict_has_notice(const struct verdict *v, const char *text) {
@@ -97,10 +99,6 @@ void verdict_conclude(struct verdict *v, bool warnings_are_errors) {
 void verdict_add_failure(struct verdict *v, enum exit_code code) {
     v->counts.failed++;
     v->code = exit_code_worse(v->code, code);
-}
-
-void verdict_add_outcome(struct verdict *v, const struct outcome *outcome) {
-    verdict_add_failure(v, exit_code_of(outcome));
 }
 
 void verdict_add_abort(struct verdict *v, const char *purpose) {
@@ -246,7 +244,7 @@ void verdict_check_decoder(struct verdict *v, const struct case_counts *counts, 
 void verdict_free(struct verdict *v) {
     for (size_t i = 0; i < v->notice_count; i++) free(v->notices[i].text);
     free(v->notices);
-    for (size_t i = 0; i < v->note_count; i++) free(v->notes[i]);
-    free((void *)v->notes);
+    for (size_t i = 0; i < v->note_count; i++) free(v->notes[i].text), free(v->notes[i].brief);
+    free(v->notes);
     claims_free(&v->claims);
 }

@@ -37,7 +37,10 @@ struct verdict {
     const char *failed_option;
     struct notice *notices;
     size_t notice_count;
-    char **notes; /* Owned. */
+    struct verdict_note {
+        char *text;
+        char *brief; /* What a short output has instead; empty: nothing; nullptr: the text. */
+    } *notes;        /* Owned, with their strings. */
     size_t note_count;
     /* What is added meanwhile follows from the totals, so a merge derives it again. It keeps all else. */
     bool is_summing;
@@ -53,12 +56,15 @@ __attribute__((format(printf, 4, 5))) void verdict_add_warning(struct verdict *v
                                                                const char *kind, const char *format,
                                                                ...);
 __attribute__((format(printf, 2, 3))) void verdict_note(struct verdict *v, const char *format, ...);
+/* Adds a note that has a brief form. */
+void verdict_note_briefly(struct verdict *v, const char *text, const char *brief);
+
 bool verdict_has_notice(const struct verdict *v, const char *text);
 /* Adds the warnings of warning.h, and decides the exit code. It may be called again after further notices. */
 void verdict_conclude(struct verdict *v, bool warnings_are_errors);
 /* Counts a failure that the caller reports. */
 void verdict_add_failure(struct verdict *v, enum exit_code code);
-void verdict_add_outcome(struct verdict *v, const struct outcome *outcome);
+
 /* For work that has ended early: adds the interrupt, or else "cannot PURPOSE" with os_error. */
 void verdict_add_abort(struct verdict *v, const char *purpose);
 /* Returns the number of causes of its exit code, other than failed runs and an interrupt. */

@@ -85,7 +85,7 @@ static bool is_gone(const struct differential *d, const struct seed_counts *c) {
 /* True for a crash, and for the violation of a rule that is not about progress or availability. */
 static bool is_about_safety(const struct compared *row) {
     const size_t length = strcspn(row->signature, VARIANT_SEPARATOR);
-    if (row->kind != OUTCOME_VIOLATED) return row->kind == OUTCOME_ABORTED;
+    if (!outcome_breaks_rule(row->kind)) return row->kind == OUTCOME_ABORTED;
     for (enum message_id id = 0; id < MESSAGE_COUNT; id++) {
         if (message_table[id].class != CLASS_AVAILABILITY) continue;
         const struct message_signature name = message_signature(id);

@@ -6,6 +6,7 @@
 
 #include "base/common/encoding/json_reader.h"
 #include "benchmark_json.h"
+#include "search/campaign/pattern.h"
 
 static const char *const answer_names[ANSWER_COUNT] = {[ANSWER_FAILS] = "fails",
                                                        [ANSWER_FAILS_VARIED] = "fails-varied",
@@ -94,7 +95,8 @@ static struct compared *find_row(struct differential *d, struct json_object *ele
     if (variant != nullptr) text_add(&t, VARIANT_SEPARATOR "%s", variant);
     for (enum outcome_kind i = 0; i <= OUTCOME_HUNG && name != nullptr && kind != nullptr; i++) {
         if (strcmp(kind, outcome_kind_name(i)) != 0) continue;
-        size_t index = differential_row(d, signature, i);
+        size_t index =
+            differential_row(d, signature, i == OUTCOME_VIOLATED ? pattern_kind(signature) : i);
         row = &d->rows[index];
     }
     return row;

@@ -18,10 +18,11 @@ static bool add_shards(struct differential *d, struct merge *m) {
     return true;
 }
 
-/* A finding without a row is one of nondeterminism, which no base excuses. */
+/* A finding without a row is one of nondeterminism, which no base excuses. That of a search shares the status of its warning. */
 static bool keep(struct differential *d, const struct listed_finding *f) {
     for (struct compared *row = d->rows; row != differential_end(d); row++) {
-        if (strcmp(row->signature, f->signature) != 0) continue;
+        if (strcmp(row->signature, f->found_after != nullptr ? f->found_after : f->signature) != 0)
+            continue;
         row->decision = differential_decide(d, row);
         row->is_shown = row->decision.status == DIFF_NEW;
         return row->is_shown;
@@ -49,6 +50,7 @@ bool differential_merge(struct differential *d, struct merge *m) {
         m->findings[kept++] = *f;
     }
     m->result.findings = m->finding_count = kept;
+    merge_mark_listed(m);
     differential_conclude(d, others, &m->result);
     return true;
 }

@@ -54,14 +54,16 @@ static void check_passes(const struct differential *d, const struct campaign_res
 }
 
 void differential_add_notices(const struct differential *d, const struct campaign_result *result,
-                              bool is_stopped, struct verdict *v) {
+                              bool is_stopped, check_set named, struct verdict *v) {
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         if (is_stopped && !row->is_shown) continue;
         char evidence[OUTPUT_COMMAND_MAX];
         struct text t = text_begin(evidence, sizeof evidence);
         const struct decision decision = row->decision;
         const enum exit_code code =
-            decision.status == DIFF_NEW ? pattern_exit_code(row->signature) : EXIT_PASSED;
+            decision.status == DIFF_NEW
+                ? exit_code_of_kind(row->kind, named & pattern_check(row->signature))
+                : EXIT_PASSED;
         add_evidence(&t, row);
         if (decision.is_more_frequent)
             verdict_add(v, code, "more-frequent", "an old bug has become more frequent: %s",

@@ -9,7 +9,7 @@
  * for each suspicious or more frequent signature, for each worse benchmark, and if most runs have old
  * findings. A campaign that a finding has stopped has not judged its other signatures, so they get none. */
 void differential_add_notices(const struct differential *d, const struct campaign_result *result,
-                              bool is_stopped, struct verdict *v);
+                              bool is_stopped, check_set named, struct verdict *v);
 
 /* Returns the seeds by which the row was judged, and the words that say which these are. */
 const struct seed_counts *differential_seeds_shown(const struct compared *row);

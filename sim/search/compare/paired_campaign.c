@@ -203,7 +203,8 @@ static void on_ignored(void *context, uint64_t seed, const struct ignored *ignor
         struct text t = text_begin(signature, sizeof signature);
         struct ignored_signature item = ignored->items[earlier.count];
         ignored_add_signature(&t, item);
-        size_t row = differential_row(&p->paired->differential, signature, OUTCOME_VIOLATED);
+        size_t row =
+            differential_row(&p->paired->differential, signature, outcome_kind_of(item.message));
         note(p, seed, row)->ignored = earlier;
         earlier.items[earlier.count++] = item;
     }

@@ -5,6 +5,7 @@
 
 #include "cluster/world/cluster.h"
 #include "search/campaign/job.h"
+#include "search/campaign/scenario_batch.h"
 
 /* Each flag is about any node, at any time of one run. */
 struct activity {
@@ -30,17 +31,7 @@ struct activity {
 /* Runs the job with this observer. Returns false after Ctrl-C, or with os_error set. */
 [[nodiscard]] bool activity_of_job(struct job job, struct job_result *result, struct activity *out);
 
-/* Jobs that run several at a time. Whoever gets a result must ask confirmation_has_failed(). */
-struct job_series {
-    const struct job *jobs; /* One without a scenario is not run, and has an empty result. */
-    size_t count;
-    uint32_t workers;
-    /* Called for each job, in their order. Returns false after Ctrl-C, or with os_error set. */
-    bool (*finished)(void *context, size_t index, const struct job_result *result,
-                     const struct activity *activity);
-    void *context;
-};
-/* Like activity_of_job(), for each job of the series. */
-bool activity_of_series(const struct job_series *series);
+/* Runs the batch as a suite. Its function `finished` gets a struct activity as the observer. */
+[[nodiscard]] bool activity_of_suite(struct scenario_batch batch);
 
 #endif

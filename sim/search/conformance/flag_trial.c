@@ -72,21 +72,19 @@ bool flag_trial_run_seeds(struct flag_trial *t) {
     return !result.is_failed && !interrupt_signal;
 }
 
-static bool is_known(const struct flag_trial *t, const struct violation *v) {
-    char signature[OUTCOME_SIGNATURE_MAX];
-    struct text text = text_begin(signature, sizeof signature);
-    if (!v->is_found) return false;
-    violation_add_signature(&text, v);
-    return known_has_signature(t->setup->campaign->known, signature);
-}
-
 static bool note_test(void *context, struct node_test *test) {
     struct flag_trial *t = context;
     uint64_t number = 0, count = 0;
     while (node_suite[count].name != nullptr) count++;
     while (node_suite[number].name != test->name) number++;
-    if (test->verdict == NODE_TEST_FAILED && !is_known(t, &test->result.play.violation))
-        finding_table_add(&t->tests, test->description, number);
+    const struct job_result *r = &test->result;
+    const bool is_known =
+        r->has_finding && known_find(t->setup->campaign->known, &r->outcome) != nullptr;
+    struct finding_row *row = test->verdict == NODE_TEST_FAILED && !is_known
+                                  ? finding_table_add(&t->tests, test->description, number)
+                                  : nullptr;
+    if (row != nullptr)
+        row->kind = test->difference != nullptr ? OUTCOME_NONDETERMINISTIC : r->outcome.kind;
     show_progress(t, "tests", number + 1, count);
     return true;
 }
@@ -105,7 +103,7 @@ bool flag_trial_run_tests(struct flag_trial *t, uint64_t number) {
         assert(count < TESTS_MAX);
         sources[count++] = node_suite[i];
     }
-    return node_tests_run(sources, &node, t->setup->campaign->workers, note_test, t);
+    return node_tests_run(sources, &node, t->setup->campaign, note_test, t);
 }
 
 void flag_trial_free(struct flag_trial *t) {

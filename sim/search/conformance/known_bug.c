@@ -41,7 +41,8 @@ static void classify_failure(const struct scenario *scenario, const struct subje
     }
     if (!is_violated) out->assumption = requirement_unmet(scenario, node, play);
     else if (!is_critical(scenario, play->statement)) out->is_early = true;
-    else if (is_own(out->path, &play->violation)) out->verdict = BUG_REPRODUCED;
+    else if (is_own(out->path, &play->violation))
+        out->verdict = out->played.outcome.kind == OUTCOME_SUSPECT ? BUG_SUSPECTED : BUG_REPRODUCED;
     else out->has_other_bug = true;
 }
 

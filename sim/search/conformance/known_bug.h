@@ -21,7 +21,13 @@
 #include "run/scenario/requirement.h"
 #include "search/campaign/job.h"
 
-enum known_bug_verdict { BUG_NOT_REPRODUCED, BUG_REPRODUCED, BUG_INCONCLUSIVE, BUG_VERDICT_COUNT };
+enum known_bug_verdict {
+    BUG_NOT_REPRODUCED,
+    BUG_REPRODUCED,
+    BUG_SUSPECTED, /* The signature of the bug is only that of a suspect. */
+    BUG_INCONCLUSIVE,
+    BUG_VERDICT_COUNT
+};
 
 struct known_bug_result {
     enum known_bug_verdict verdict;
@@ -38,7 +44,8 @@ struct known_bug_result {
 };
 
 static inline bool known_bug_has_failed(const struct known_bug_result *r) {
-    return r->verdict == BUG_REPRODUCED || r->is_early || r->has_other_bug;
+    return r->verdict == BUG_REPRODUCED || r->verdict == BUG_SUSPECTED || r->is_early ||
+           r->has_other_bug;
 }
 
 /* Sets up the job, which has no scenario if the node cannot run it. `out` borrows the scenario. */

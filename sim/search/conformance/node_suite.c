@@ -124,7 +124,7 @@ static void skip_if_cut_short(struct node_test *test, const struct node_test *fi
 
 /* A test that the node cannot run gets no job. */
 static bool prepare_test(const struct embedded_text *source, const struct subject *node,
-                         struct node_test *out) {
+                         const struct campaign *c, struct node_test *out) {
     out->name = source->name;
     out->verdict = NODE_TEST_UNSUPPORTED;
     if (!parse_test(source, node->impl->name, out)) return false;
@@ -136,6 +136,7 @@ static bool prepare_test(const struct embedded_text *source, const struct subjec
                             .impl = node->impl,
                             .observe = node->observe,
                             .ignored = node->ignored,
+                            .known = c->known,
                             .first = 1,
                             .last = 1,
                             .finds_leaks = is_test(out, "memory"),
@@ -192,11 +193,11 @@ static bool try_other_setups(struct suite_run *r, struct node_test *test, const 
 }
 
 static bool finish_test(void *context, size_t index, const struct job_result *result,
-                        const struct activity *activity) {
+                        const struct observer *activity) {
     struct suite_run *r = context;
     struct node_test *test = &r->tests[index];
     test->result = *result;
-    test->activity = *activity;
+    test->activity = *(const struct activity *)activity;
     if (confirmation_has_failed(&test->job, result, test->unconfirmed)) {
         test->verdict = NODE_TEST_FAILED;
         test->difference = test->unconfirmed;
@@ -210,7 +211,7 @@ static bool finish_test(void *context, size_t index, const struct job_result *re
 }
 
 bool node_tests_run(const struct embedded_text *sources, const struct subject *node,
-                    uint32_t workers, node_test_handler *handler, void *context) {
+                    const struct campaign *c, node_test_handler *handler, void *context) {
     size_t count = 0;
     while (sources[count].name != nullptr) count++;
     struct node_test *tests = exit_if_null(calloc(count + 1, sizeof *tests));
@@ -218,11 +219,14 @@ bool node_tests_run(const struct embedded_text *sources, const struct subject *n
     struct suite_run run = {sources, tests, node, handler, context, 0};
     bool is_done = true;
     for (size_t i = 0; i < count && is_done; i++) {
-        is_done = prepare_test(&sources[i], node, &tests[i]);
+        is_done = prepare_test(&sources[i], node, c, &tests[i]);
         jobs[i] = tests[i].job;
     }
-    is_done = is_done &&
-              activity_of_series(&(struct job_series){jobs, count, workers, finish_test, &run});
+    is_done = is_done && activity_of_suite((struct scenario_batch){.jobs = jobs,
+                                                                   .count = count,
+                                                                   .workers = c->workers,
+                                                                   .finished = finish_test,
+                                                                   .context = &run});
     for (size_t i = 0; i < count; i++) scenario_free(&tests[i].scenario);
     free(tests), free(jobs);
     return is_done;

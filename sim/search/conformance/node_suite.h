@@ -66,9 +66,10 @@ struct node_test {
 
 /* Gets each test with its verdict, in their order. Returns false after Ctrl-C, or with os_error set. */
 typedef bool node_test_handler(void *context, struct node_test *test);
-/* Runs elements of node_suite, up to one without a name. Returns false like the handler. */
+/* Runs elements of node_suite, up to one without a name, with the campaign's workers and known findings. Returns false like the handler. */
 [[nodiscard]] bool node_tests_run(const struct embedded_text *sources, const struct subject *node,
-                                  uint32_t workers, node_test_handler *handler, void *context);
+                                  const struct campaign *c, node_test_handler *handler,
+                                  void *context);
 /* Saves the test as DIRECTORY/check-NAME.scn, which `raftsim replay` runs without further options. */
 [[nodiscard]] bool node_test_save(const struct node_test *test, const char *directory,
                                   char path[PATH_MAX]);

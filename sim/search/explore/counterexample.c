@@ -18,9 +18,10 @@
 struct outcome counterexample_finding(const struct explorer *x, const struct cluster_place *place,
                                       const struct crash *crash) {
     const struct simulator *s = x->cache.codec.simulator;
-    struct outcome f = {.kind = OUTCOME_VIOLATED, .nodes = cluster_count(s->cluster)};
+    struct outcome f = {.nodes = cluster_count(s->cluster)};
     if (x->signal == 0) {
         f.result.violation = *checks_violation(s->checks);
+        f.kind = outcome_kind_of(f.result.violation.message);
         return f;
     }
     f.kind = x->signal == SIGVTALRM ? OUTCOME_HUNG : OUTCOME_ABORTED;
@@ -127,7 +128,10 @@ bool counterexample_save(struct explorer *x, const struct outcome *outcome, stru
 
     *error = (struct store_error){.text = "cannot save the counterexample: out of memory"};
     outcome_signature(outcome, signature);
-    *text = outcome->kind == OUTCOME_HUNG ? scenario_to_text(s) : kept_test_text(s, signature);
+    *text =
+        outcome->kind == OUTCOME_HUNG
+            ? scenario_to_text(s)
+            : kept_test_text(s, signature, &(struct passed_warnings){0}, &(struct kept_origin){0});
     return *text != nullptr && !s->has_failed &&
            store_file(path, STORE_SCENARIO, *text, strlen(*text), error);
 }

@@ -16,10 +16,11 @@
 #include "search/compare/base_search.h"
 #include "search/compare/benchmark_notices.h"
 #include "search/triage/benchmark_file.h"
+#include "search/triage/outcome_text.h"
 #include "search/triage/repro_command.h"
 
 struct comparer {
-    struct run_findings *findings;
+    struct triage *findings;
     struct paired_campaign *paired;
     const struct campaign_watcher *outer;
     uint64_t nondeterministic; /* The findings of that kind that were shown. */
@@ -33,7 +34,7 @@ struct comparer {
 };
 
 static bool has_ended(const struct comparer *c) {
-    const struct run_findings *s = c->findings;
+    const struct triage *s = c->findings;
     if (c->has_failed || interrupt_signal) return true;
     return s->verdict->code != EXIT_PASSED && !s->options->campaign.keep_going;
 }
@@ -66,18 +67,12 @@ static void count_examination(struct comparer *c, const struct compared *row,
 /* ---- examples ---- */
 
 /* Shrinks the seed's finding, with the node's options unchanged. Returns nullptr if the run passes, or is interrupted. */
-static struct finding *new_example(struct run_findings *s, const struct occurrence *o) {
+static struct finding *new_example(struct triage *s, const struct occurrence *o) {
     const struct shrink_effort effort = {.budget = SHRINK_BUDGET, .keeps_options = true};
     struct finding *f = exit_if_null(malloc(sizeof *f));
-    if (run_findings_examine(s, o->seed, &o->ignored, effort, f)) return f;
+    if (seed_findings_examine(s, o->seed, &o->ignored, effort, f)) return f;
     free(f);
     return nullptr;
-}
-
-static void show_example(struct run_findings *s, struct finding *f) {
-    run_findings_save(s, f);
-    run_findings_write_report(s, f);
-    run_findings_show(s, f);
 }
 
 static void free_example(struct finding *f) {
@@ -94,9 +89,7 @@ static void fail_comparison(struct comparer *c, const char *operation) {
     c->findings->verdict->code = exit_code_worse(c->findings->verdict->code, EXIT_INTERNAL);
 }
 
-/* Adds the result to the row's outcomes. */
-static enum base_answer ask_base(struct comparer *c, struct compared *row,
-                                 const struct finding *e) {
+static struct base_replay_result replay_on_base(struct comparer *c, const struct finding *e) {
     struct base_replay_result result = {.outcome = BASE_UNTESTED};
     static struct scenario_errors errors;
     const char *text = e->shrunk.text;
@@ -107,6 +100,13 @@ static enum base_answer ask_base(struct comparer *c, struct compared *row,
         if (!base_replay_run(&replay, &result)) fail_comparison(c, "replay a scenario on the base");
         scenario_free(&scenario);
     }
+    return result;
+}
+
+/* Adds the result to the row's outcomes. */
+static enum base_answer ask_base(struct comparer *c, struct compared *row,
+                                 const struct finding *e) {
+    const struct base_replay_result result = replay_on_base(c, e);
     count_work(c, row, result.steps * node_facts(c->paired->base_campaign->impl)->event_cost_us);
     if (!c->has_failed) row->outcomes[result.outcome]++;
     return result.answer;
@@ -152,23 +152,24 @@ static void compare_example(struct comparer *c, struct occurrence *o, struct fin
 }
 
 static void examine(struct comparer *c, struct occurrence *o) {
-    struct run_findings *s = c->findings;
+    struct triage *s = c->findings;
     progress_line_clear(&s->line);
     const struct compared *row = &c->paired->differential.rows[o->row];
     struct finding *e = new_example(s, o);
     if (e != nullptr) count_examination(c, row, e);
     if (interrupt_signal || s->verdict->code == EXIT_INTERNAL) {
         c->has_failed = true;
-        if (e != nullptr) run_findings_save(s, e); /* It may be a new finding. */
+        if (e != nullptr) triage_save(s, e); /* It may be a new finding. */
     } else if (e == nullptr) {
         verdict_add(s->verdict, EXIT_NONDETERMINISTIC, "unrepeated",
-                    "seed %" PRIu64 " failed, and passed when it was run again; run the "
+                    "nondeterminism: seed %" PRIu64
+                    " failed, and passed when it was run again; run the "
                     "campaign without --base to find the cause",
                     o->seed);
         paired_campaign_correct(c->paired, o, nullptr);
     } else if (e->outcome.kind == OUTCOME_NONDETERMINISTIC) {
         c->nondeterministic++;
-        show_example(s, e);
+        triage_report(s, e);
         paired_campaign_correct(c->paired, o, nullptr);
     } else {
         compare_example(c, o, e);
@@ -212,6 +213,27 @@ static void report_first_violation(struct comparer *c, size_t row) {
                 result.outcome.result.steps, outcome_describe(&result.outcome).message, command);
 }
 
+/* The search after a new warning passes over these. The base may have that warning too, from another bug. */
+static struct known_list list_old_signatures(const struct differential *d, const char *warning) {
+    struct known_list list = {0};
+    const char **old = differential_base_signatures(d);
+    for (const char **signature = old; *signature != nullptr; signature++) {
+        if (strcmp(*signature, warning) == 0) continue;
+        struct known_entry *entry = known_add(&list, *signature, "old");
+        if (entry == nullptr) break;
+        entry->pattern = copy(*signature);
+        entry->is_harmless = true;
+    }
+    free((void *)old);
+    return list;
+}
+
+/* That search may still meet an old bug that is too rare for the campaign. */
+static bool has_base_failure(void *context, const struct finding *later) {
+    const enum base_outcome outcome = replay_on_base(context, later).outcome;
+    return outcome == BASE_FAILS || outcome == BASE_FAILS_VARIED;
+}
+
 /* REQUIRES: the signature is new. It has then been examined, and has an example. */
 static void show(struct comparer *c, size_t index) {
     const struct differential *d = &c->paired->differential;
@@ -220,10 +242,16 @@ static void show(struct comparer *c, size_t index) {
     row->decision = differential_decide(d, row);
     row->is_shown = true;
     struct finding *example = example_of(c, index);
-    run_findings_seek_harm(c->findings, example, true);
-    /* The base has answered for the scenario without the harm. */
-    if (example->outcome.result.violation.harm.kind != HARM_NONE) row->answer = ANSWER_NONE;
-    show_example(c->findings, example);
+    struct known_list old = list_old_signatures(d, row->signature);
+    c->findings->old = &old;
+    triage_report(c->findings, example);
+    c->findings->old = nullptr;
+    known_free(&old);
+    /* The base has answered for the scenario of the warning, and not for the one that is shown. */
+    if (example->is_listed) {
+        row->scenario = copy(example->later_scenario);
+        row->answer = ANSWER_NONE;
+    }
     report_first_violation(c, index);
 }
 
@@ -235,8 +263,8 @@ static void save_and_free_examples(struct comparer *c) {
         if (decision.status == DIFF_OLD && !decision.warns) set_example(c, i, nullptr, ANSWER_NONE);
         struct finding *e = c->examples[i];
         if (e == nullptr) continue;
-        run_findings_save(c->findings, e);
-        d->rows[i].scenario = copy(e->scenario);
+        if (!e->is_listed) triage_save(c->findings, e);
+        if (!e->is_listed) d->rows[i].scenario = copy(e->scenario);
         free_example(e);
     }
     free((void *)c->examples);
@@ -323,7 +351,7 @@ static bool wants_benchmarks(const struct comparer *c) {
 }
 
 static void compare_benchmarks(struct comparer *c) {
-    struct run_findings *s = c->findings;
+    struct triage *s = c->findings;
     struct paired_campaign *paired = c->paired;
     struct benchmark_pairs *pairs = &paired->differential.benchmarks;
     if (!s->options->is_quiet && progress_line_is_due(&s->line))
@@ -349,7 +377,7 @@ static void on_finding(void *context, const struct campaign *campaign,
     struct comparer *c = context;
     if (has_ended(c)) return;
     c->nondeterministic++;
-    run_findings_take(c->findings, campaign, outcome, origin);
+    seed_findings_take(c->findings, campaign, outcome, origin);
 }
 
 static void on_pair_killed(void *context, uint64_t seed, int signal_number) {
@@ -385,12 +413,14 @@ static uint64_t batch_seeds(const struct paired_campaign *v, double seconds) {
     return fit >= FIRST_TIMED_SEEDS ? fit : 0;
 }
 
-void base_comparison_run(struct run_findings *s, const struct node_impl *base_node,
+void base_comparison_run(struct triage *s, const struct node_impl *base_node,
                          const struct campaign_watcher *watcher, struct paired_campaign *out) {
     const struct common_options *o = s->options;
     struct campaign base = o->campaign;
     campaign_set_node(&base, base_node);
     struct comparer c = {.findings = s, .paired = out, .outer = watcher};
+    s->is_old = has_base_failure;
+    s->context = &c;
     const struct campaign_watcher inner = {.failed = on_finding,
                                            .killed = on_pair_killed,
                                            .progress = on_pair_progress,
@@ -422,4 +452,6 @@ void base_comparison_run(struct run_findings *s, const struct node_impl *base_no
     differential_conclude(&out->differential, c.nondeterministic, &out->result);
     out->base_campaign = nullptr;
     out->watcher = nullptr;
+    s->is_old = nullptr;
+    s->context = nullptr;
 }

@@ -9,11 +9,11 @@
 #define BASE_COMPARISON_H
 
 #include "search/compare/paired_campaign.h"
-#include "search/triage/run_findings.h"
+#include "search/triage/seed_findings.h"
 
 /* Runs the campaign, and shows its new findings. `out` gets the result and the status of each signature;
  * the caller frees it. The watcher gets the killed workers. */
-void base_comparison_run(struct run_findings *s, const struct node_impl *base_node,
+void base_comparison_run(struct triage *s, const struct node_impl *base_node,
                          const struct campaign_watcher *watcher, struct paired_campaign *out);
 
 #endif

@@ -26,14 +26,14 @@ static void note_compared_harm(struct verdict *v, const struct summary *s) {
         s->campaign->ignored.count > 0 ? ", or of ignored signatures" : "");
 }
 
-static void add_notes(const struct common_options *o, const struct summary *s, struct verdict *v) {
+static void add_notes(const struct summary *s, struct verdict *v) {
     const uint64_t enough = 1000 * 1000 * 1000; /* Seeds for weeks. */
-    const bool names_all = o->is_verbose || o->format == OUTPUT_JSON;
+
     const struct campaign *c = s->campaign;
-    notes_add_options(v, c, c->known, names_all);
+    notes_add_options(v, c, c->known);
     if (s->differential != nullptr) note_compared_harm(v, s);
     else notes_add_ignored_harm(v, s->result->tally.ignored_harm);
-    notes_add_campaign(v, c, s->result, names_all);
+    notes_add_campaign(v, c, s->result);
     if (summary_is_out_of_seeds(s))
         verdict_note(v,
                      "the seeds ran out before the time limit; use --seeds %" PRIu64 "..%" PRIu64
@@ -68,8 +68,9 @@ void conclusion_draw(const struct common_options *o, const struct summary *s, st
     known_policy_check_undecided(o, c, r, v);
     if (s->differential == nullptr) verdict_check_known(v, c, r, v->counts.passed);
     else if (!r->is_interrupted)
-        differential_add_notices(s->differential, r, r->findings > 0 && !c->keep_going, v);
-    add_notes(o, s, v);
+        differential_add_notices(s->differential, r, r->findings > 0 && !c->keep_going, c->named,
+                                 v);
+    add_notes(s, v);
     v->is_summing = false;
     const uint64_t passed = v->counts.passed;
     struct case_counts evidence = t->cases;

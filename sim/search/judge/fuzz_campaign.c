@@ -22,11 +22,15 @@
 #include "base/os/warning.h"
 #include "node/catalog/node_facts.h"
 #include "search/campaign/claims/notes.h"
+#include "search/campaign/pattern.h"
 #include "search/fuzzing/corpus.h"
 #include "search/fuzzing/counters.h"
 #include "search/fuzzing/near_corpus.h"
-#include "search/triage/fuzz_finding.h"
+#include "search/triage/failing_input.h"
 #include "search/triage/known_policy.h"
+#include "search/triage/printer.h"
+#include "search/triage/test.h"
+#include "summary.h"
 
 enum {
     SECONDS_DEFAULT = 60,
@@ -36,7 +40,6 @@ enum {
 struct fuzzing {
     const struct common_options *options;
     const struct fuzz_starts *starts;
-    const struct fuzz_printer *printer;
     char corpus[PATH_MAX];
     uint64_t seed, random; /* Each process draws its own seed from `random`. */
     uint32_t seconds;
@@ -48,12 +51,11 @@ struct fuzzing {
     bool has_starts;        /* They are in the corpus. */
     bool has_worker_passed; /* One of the first `workers` fuzzers has passed a run. */
     bool is_stopping;
-    struct progress_line line;
 
     struct verdict *verdict;
     struct fuzzer_totals earlier; /* The totals of the processes that were replaced. */
     struct known_list known;
-    struct finding_table groups;
+    struct triage triage;
     uint64_t failed, known_runs;
     bool has_error;
 };
@@ -140,14 +142,15 @@ static uint64_t count_inputs(const struct fuzzing *f) {
     return inputs[FUZZER_PLANS] + inputs[FUZZER_ACTIONS];
 }
 
-/* Counts a failed run, as known if `entry` is not nullptr. Returns true if it must be reported. */
-static bool count_failure(struct fuzzing *f, const char *signature, struct known_entry *entry) {
+/* Counts a failed run that is not reported: as known if `entry` is not nullptr, and otherwise for its signature. */
+static void count_failure(struct fuzzing *f, const char *signature, struct known_entry *entry) {
     if (entry != nullptr) {
         entry->count++;
         f->known_runs++;
-        return false;
+        return;
     }
-    return finding_table_add(&f->groups, signature, f->failed++);
+    struct finding_row *row = finding_table_add(&f->triage.groups, signature, f->failed++);
+    if (row != nullptr) row->kind = pattern_kind(signature);
 }
 
 /* The entries of the file come first in the list of start_fuzzer(). */
@@ -174,8 +177,9 @@ static void start_fuzzer(struct fuzzing *f, uint32_t index) {
         accepted[count++] =
             (struct fuzzer_accepted){f->known.entries[i].pattern, &f->known.entries[i].conditions,
                                      f->known.entries[i].is_harmless};
-    for (size_t i = 0; i < f->groups.count && i < SIGNATURES_MAX; i++)
-        accepted[count++] = (struct fuzzer_accepted){f->groups.rows[i].signature, nullptr, false};
+    for (size_t i = 0; i < f->triage.groups.count && i < SIGNATURES_MAX; i++)
+        accepted[count++] =
+            (struct fuzzer_accepted){f->triage.groups.rows[i].signature, nullptr, false};
     struct fuzzer_options options = {.target = target_of(f, index),
                                      .campaign = &f->options->campaign,
                                      .corpus = f->corpus,
@@ -204,20 +208,27 @@ static void stop_fuzzers(struct fuzzing *f) {
 
 /* The failing input is deleted if a report or an earlier finding stands for it. An input of the corpus
  * stays in `failing`. */
-static void handle_finding(struct fuzzing *f, struct fuzz_finding *found, const char *path) {
-    char signature[OUTCOME_SIGNATURE_MAX];
-    outcome_signature(&found->outcome, signature);
-    struct known_entry *entry = known_find(&f->known, &found->outcome);
-    bool is_new = count_failure(f, signature, entry) && f->groups.count <= SIGNATURES_MAX;
+static void handle_finding(struct fuzzing *f, struct failing_input *input) {
+    const struct outcome *outcome = &input->result.outcome;
+    const struct run_end end = outcome_run_end(outcome, true);
+    struct known_entry *entry = known_find(&f->known, outcome);
+    const struct finding_table *groups = &f->triage.groups;
     if (entry == nullptr && !f->options->campaign.keep_going) stop_fuzzers(f);
-    if (is_new) progress_line_clear(&f->line);
-    if (is_new && !fuzz_finding_report(found, f->options, f->printer->finding)) {
-        verdict_add(f->verdict, EXIT_INTERNAL, "output", "cannot save the finding of %s", path);
-        stop_with_error(f);
-    } else if (f->is_stopping || !corpus_remove_copies(f->corpus, path)) {
-        unlink(path);
+    if (entry == nullptr && !finding_table_has(groups, end.signature) &&
+        groups->count < SIGNATURES_MAX) {
+        f->failed++;
+        failing_input_report(input, &f->triage);
+    } else {
+        count_failure(f, end.signature, entry);
+        if (entry == nullptr) verdict_add_failure(f->verdict, exit_code_of(outcome));
     }
-    if (entry == nullptr) verdict_add_outcome(f->verdict, &found->outcome);
+    if (f->triage.has_lost_run) {
+        verdict_add(f->verdict, EXIT_INTERNAL, "output", "cannot save the finding of %s",
+                    input->path);
+        stop_with_error(f);
+    } else if (f->is_stopping || !corpus_remove_copies(f->corpus, input->path)) {
+        unlink(input->path);
+    }
 }
 
 /* True if the replay has ended in a known finding, but the target's run in a signature that no entry has. */
@@ -229,13 +240,13 @@ static bool hides_failure(const struct fuzzing *f, const struct fuzzer *fuzzer,
 
 static void handle_unreproduced(struct fuzzing *f, const char *path, const char *end) {
     f->failed++;
-    verdict_add(f->verdict, EXIT_VIOLATED, "unreproduced",
-                "the fuzz target failed at %s, but its replay %s", path, end);
+    verdict_add(f->verdict, EXIT_NONDETERMINISTIC, "unreproduced",
+                "nondeterminism: the fuzz target failed at %s, but its replay %s", path, end);
     if (!f->options->campaign.keep_going) f->is_stopping = true;
 }
 
 static void handle_input(struct fuzzing *f, uint32_t index) {
-    static struct fuzz_finding found;
+    static struct failing_input found;
     const struct fuzzer *fuzzer = &f->fuzzers[index];
     struct stat status;
     if (stat(fuzzer->finding, &status) == 0 && status.st_size == 0) {
@@ -247,16 +258,17 @@ static void handle_input(struct fuzzing *f, uint32_t index) {
         stop_with_error(f);
         return;
     }
-    const struct failing_input input = {target_of(f, index), fuzzer->finding, is_near(f)};
-    enum fuzz_replay replay = fuzz_finding_replay(&found, f->options, &f->known, input);
-    progress_line_clear(&f->line);
+    found = (struct failing_input){
+        .target = target_of(f, index), .path = fuzzer->finding, .has_named_start = is_near(f)};
+    const enum fuzz_replay replay = failing_input_replay(&found, f->options);
+    progress_line_clear(&f->triage.line);
     if (replay == FUZZ_REPRODUCED || replay == FUZZ_NOT_REPRODUCED)
-        fuzz_finding_compare(&found, replay, f->options, fuzzer);
+        failing_input_compare(&found, f->options, fuzzer);
     switch (replay) {
     case FUZZ_REPRODUCED:
-        if (hides_failure(f, fuzzer, &found.outcome))
+        if (hides_failure(f, fuzzer, &found.result.outcome))
             handle_unreproduced(f, fuzzer->finding, "ended in a known finding");
-        else handle_finding(f, &found, fuzzer->finding);
+        else handle_finding(f, &found);
         break;
     case FUZZ_NOT_REPRODUCED: handle_unreproduced(f, fuzzer->finding, "passed"); break;
     case FUZZ_RULED_OUT:
@@ -270,7 +282,7 @@ static void handle_input(struct fuzzing *f, uint32_t index) {
         stop_with_error(f);
         break;
     }
-    fuzz_finding_close(&found);
+    failing_input_close(&found);
 }
 
 static void handle_exit(struct fuzzing *f, uint32_t index) {
@@ -332,7 +344,7 @@ static void show_fuzz_progress(struct fuzzing *f) {
              (double)runs / (clock_seconds() - f->begin), count_inputs(f));
     if (f->failed > 0) text_add(&t, ", %" PRIu64 " failed", f->failed);
     if (f->known_runs > 0) text_add(&t, ", %" PRIu64 " known", f->known_runs);
-    progress_line_show(&f->line, "%s, %.0f s left", words,
+    progress_line_show(&f->triage.line, "%s, %.0f s left", words,
                        seconds_left(f) > 0 ? seconds_left(f) : 0);
 }
 
@@ -364,18 +376,18 @@ static void run_fuzzers(struct fuzzing *f) {
     const bool has_overrides = c->override_count + c->option_overrides.count > 0;
     const uint32_t all = has_overrides && !is_near(f) ? c->workers : c->workers + 1;
     uint32_t wanted = c->workers;
-    progress_line_begin(&f->line);
+
     while (!f->is_stopping && !interrupt_signal && has_time(f)) {
         while (f->started < wanted && !f->is_stopping) start_fuzzer(f, f->started++);
         usleep(POLL_US);
         bool is_running = poll_fuzzers(f);
         if (!is_running && f->started == all) break;
         if (!is_running || clock_seconds() > f->begin + head_start_seconds(f)) wanted = all;
-        if (!f->options->is_quiet && progress_line_is_due(&f->line)) show_fuzz_progress(f);
+        if (!f->options->is_quiet && progress_line_is_due(&f->triage.line)) show_fuzz_progress(f);
     }
     stop_fuzzers(f);
     for (uint32_t i = 0; i < f->started; i++) read_last_output(f, i);
-    progress_line_clear(&f->line);
+    progress_line_clear(&f->triage.line);
 }
 
 /* ---- the result ---- */
@@ -413,7 +425,7 @@ static void conclude_fuzzing(struct fuzzing *f) {
                                         .steps = totals.steps,
                                         .seconds = clock_seconds() - f->begin};
     verdict_check_decoder(v, &totals.cases, is_near(f) ? 0 : totals.passed);
-    notes_add_options(v, &o->campaign, &f->known, o->is_verbose);
+    notes_add_options(v, &o->campaign, &f->known);
     v->claims =
         claims_make(&(struct claimed_runs){.campaign = &o->campaign,
                                            .violated = known_violated_checks(&f->known),
@@ -426,6 +438,17 @@ static void conclude_fuzzing(struct fuzzing *f) {
     verdict_conclude(v, o->warnings_are_errors);
 }
 
+static void report_skipped_starts(const struct fuzzing *f) {
+    const struct job job = {.impl = f->options->campaign.impl};
+    for (size_t i = 0; i < f->starts->files.count; i++) {
+        const struct test start = {.end = TEST_SKIPPED,
+                                   .path = f->starts->files.paths[i],
+                                   .job = &job,
+                                   .missing = f->starts->items[i].missing};
+        if (start.missing != nullptr) f->options->printer->test(&start);
+    }
+}
+
 static void fuzz(struct fuzzing *f) {
     const struct common_options *o = f->options;
     warn_without_counters(o->campaign.impl);
@@ -434,42 +457,50 @@ static void fuzz(struct fuzzing *f) {
     const uint32_t drawn =
         (uint32_t)XXH3_64bits_withSeed(&f->begin, sizeof f->begin, (uint64_t)getpid());
     f->seed = f->random = o->has_seeds ? o->campaign.first : drawn;
-    f->printer->begin(o, f->starts);
+    report_skipped_starts(f);
     if (!is_near(f) || f->starts->fitting > 0) run_fuzzers(f);
     uint32_t lost = corpus_clean(f->corpus);
     check_fuzz_result(f, lost);
     conclude_fuzzing(f);
-    finding_table_sort(&f->groups);
-    const struct fuzz_summary summary = {
+    finding_table_sort(&f->triage.groups);
+    const struct fuzz_summary fuzzing = {
         .starts = f->starts,
         .corpus = f->corpus,
         .seed = f->seed,
         .inputs = count_inputs(f) > lost ? count_inputs(f) - lost : 0,
         .has_random_runs = !is_near(f) || f->started > o->campaign.workers,
-        .groups = &f->groups,
-        .known = &f->known,
+
         .cases = count_totals(f).cases};
-    f->printer->end(o, &summary, f->verdict);
+    const struct summary summary = {.kind = SUMMARY_FUZZING,
+                                    .campaign = &o->campaign,
+                                    .groups = &f->triage.groups,
+                                    .is_empty = f->verdict->code == EXIT_USAGE,
+                                    .fuzzing = &fuzzing};
+    o->printer->summary(&summary, f->verdict);
 }
 
-enum exit_code fuzz_campaign_run(const struct common_options *o, const char *corpus,
-                                 const struct fuzz_starts *starts,
-                                 const struct fuzz_printer *printer) {
+enum exit_code fuzz_campaign_run(const struct common_options *given, const char *corpus,
+                                 const struct fuzz_starts *starts) {
+    static struct common_options options;
+    const struct common_options *o = &options;
     struct verdict v = {0};
     static struct fuzzing f;
+    options = *given;
+    options.campaign.known = &f.known;
     f.options = o;
     f.starts = starts;
-    f.printer = printer;
+
     f.verdict = &v;
     if (!prepare_corpus(&f, corpus)) return EXIT_USAGE;
     interrupt_catch();
     if (!known_policy_load(o, &f.known)) return EXIT_USAGE;
     const enum exit_code of_known = known_policy_replay(o, &f.known, o->campaign.impl, &v);
+    triage_begin(&f.triage, o, &v);
     if (of_known == EXIT_PASSED) fuzz(&f);
     const enum exit_code code = exit_code_worse(of_known, v.code);
     verdict_free(&v);
     f.verdict = nullptr;
     known_free(&f.known);
-    finding_table_free(&f.groups);
+    triage_free(&f.triage);
     return code;
 }

@@ -12,22 +12,13 @@ struct fuzz_summary {
     const char *corpus;
     uint64_t seed, inputs;
     bool has_random_runs;
-    const struct finding_table *groups;
-    const struct known_list *known;
-    struct case_counts cases;
-};
 
-struct fuzz_printer {
-    void (*begin)(const struct common_options *, const struct fuzz_starts *);
-    const struct finding_printer *finding;
-    /* Gets the concluded verdict, and adds to it what it cannot write. */
-    void (*end)(const struct common_options *, const struct fuzz_summary *, struct verdict *);
+    struct case_counts cases;
 };
 
 /* Without `corpus`, the inputs are kept in a directory of the node below --out. Returns the code of the verdict, or
  * that of a printed error which has kept the fuzzers from starting. */
 enum exit_code fuzz_campaign_run(const struct common_options *o, const char *corpus,
-                                 const struct fuzz_starts *starts,
-                                 const struct fuzz_printer *printer);
+                                 const struct fuzz_starts *starts);
 
 #endif

@@ -73,6 +73,9 @@ static bool play(const struct common_options *o, uint32_t start_s, char text[TEX
     struct job job = job_of_scenario(&scenario, o->campaign.impl);
     job.enabled = o->campaign.enabled;
     job.observe = o->observe;
+    job.ignored = &o->campaign.ignored;
+    job.known = o->campaign.known;
+    job.named = o->campaign.named;
     job.hang_seconds = o->campaign.hang_seconds;
     const bool is_done = job_run(&job, out);
     scenario_free(&scenario);
@@ -99,7 +102,7 @@ static void add_replay(const struct common_options *o, const char *text, struct 
     text_add(t, " replay ");
     text_add_quoted(t, path);
     repro_add_node(o->campaign.impl, t);
-    repro_add_relaxations(o, t);
+    repro_add_relaxations(o, &o->campaign.ignored, t);
 }
 
 static void report_failure(const struct common_options *o, const char *text,

@@ -22,13 +22,12 @@ void verdict_add_initial_state(struct verdict *v, enum initial_state_outcome out
                     path != nullptr ? path : "start");
 }
 
-void verdict_add_exploration(struct verdict *v, enum explore_end end,
-                             const struct outcome *failure) {
+void verdict_add_exploration(struct verdict *v, enum explore_end end) {
     switch (end) {
     case EXPLORE_COMPLETE:
-    case EXPLORE_DEPTH: return;
+    case EXPLORE_DEPTH:
     case EXPLORE_VIOLATED:
-    case EXPLORE_DIED: verdict_add_outcome(v, failure); return;
+    case EXPLORE_DIED: return;
     case EXPLORE_TIME:
     case EXPLORE_MEMORY:
     case EXPLORE_UNDECIDED:
@@ -70,7 +69,7 @@ void verdict_add_detection(struct verdict *v, const struct detection *d) {
 
 void verdict_add_step_measure(struct verdict *v, const struct step_measure *m) {
     if (m->violation.is_found)
-        verdict_add(v, m->violation.check == CHECK_PROGRESS ? EXIT_UNREACHED : EXIT_VIOLATED,
+        verdict_add(v, exit_code_of_kind(outcome_kind_of(m->violation.message), false),
                     "own-failure", "a measured run of %u nodes has failed the check %s: %s",
                     m->nodes, check_table[m->violation.check].name, m->violation.text);
 }

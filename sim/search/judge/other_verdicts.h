@@ -15,9 +15,8 @@ void verdict_add_machine_test(struct verdict *v, const char *missing,
 /* Adds an error unless the start of a search was reached. `path` is that of its scenario, or nullptr. */
 void verdict_add_initial_state(struct verdict *v, enum initial_state_outcome outcome,
                                const char *node, const char *path);
-/* `failure` is read only if the search has ended with one. */
-void verdict_add_exploration(struct verdict *v, enum explore_end end,
-                             const struct outcome *failure);
+/* The triage has added a failure already. */
+void verdict_add_exploration(struct verdict *v, enum explore_end end);
 void verdict_add_detection(struct verdict *v, const struct detection *d);
 void verdict_add_step_measure(struct verdict *v, const struct step_measure *m);
 

@@ -7,9 +7,9 @@
 #include "search/triage/finding.h"
 #include "search/triage/run_file.h"
 
-/* Concludes the verdict. That counts the run as passed or failed only if it has ended as it was saved; otherwise
- * it has an error. The caller frees `out`, which has the outcome even of a run that has passed. */
-void saved_replay_run(const struct common_options *o, const char *path, struct run_file *file,
-                      struct verdict *v, struct finding *out);
+/* The verdict counts the run as passed or failed only if it has ended as it was saved; otherwise it has an error. Returns its
+ * code, or that of a printed error. */
+enum exit_code saved_replay_run(const struct common_options *o, const char *path,
+                                struct verdict *v);
 
 #endif

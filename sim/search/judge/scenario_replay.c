@@ -1,4 +1,4 @@
-/* scenario_replay.c - reads all files, runs them in a job pool, and repeats each failure (repetition.h). */
+/* scenario_replay.c - reads all files, runs them in a batch, and hands each result to the triage. */
 #include "scenario_replay.h"
 
 #include <stdlib.h>
@@ -14,15 +14,18 @@
 #include "run/scenario/requirement.h"
 #include "run/scenario/scenario_file.h"
 #include "search/campaign/claims/notes.h"
+#include "search/campaign/scenario_batch.h"
 #include "search/triage/node_choice.h"
+#include "search/triage/printer.h"
 #include "search/triage/repetition.h"
-#include "search/triage/scenario_harm.h"
+#include "search/triage/test.h"
+#include "search/triage/triage.h"
+#include "summary.h"
 
 /* All files of the command line that could be read. */
 struct scenario_replay {
     const struct common_options *options;
     const struct scenario_options *own;
-    const struct scenario_printer *printer;
     struct verdict *verdict;
     struct file_list files;
     struct scenario *scenarios;
@@ -31,7 +34,7 @@ struct scenario_replay {
     struct kept_claim *claims; /* Of the kept tests that wait for their campaign. */
     size_t claim_count;
     bool has_skipped_test;
-    struct tracing tracing;
+    struct triage triage;
 };
 
 /* ---- before ---- */
@@ -57,6 +60,7 @@ static const struct node_impl *make_job(const struct scenario_replay *session, c
                         .named = o->campaign.named,
                         .observe = o->observe,
                         .ignored = &o->campaign.ignored,
+                        .known = o->campaign.known,
                         .is_unforked = o->no_fork,
                         .after = &o->campaign.after,
                         .hang_seconds = CAMPAIGN_HANG_SECONDS};
@@ -80,7 +84,10 @@ static bool read_scenario(struct scenario_replay *s, const char *path, struct sc
     if (!is_good) {
         s->verdict->counts.unreadable++;
         s->verdict->code = exit_code_worse(s->verdict->code, EXIT_USAGE);
-        s->printer->unreadable(s->options, path, is_read ? "unknown implementation" : errors);
+        s->options->printer->test(
+            &(struct test){.end = TEST_UNREADABLE,
+                           .path = path,
+                           .reason = is_read ? "unknown implementation" : errors});
     }
     free(errors);
     return is_good;
@@ -88,8 +95,9 @@ static bool read_scenario(struct scenario_replay *s, const char *path, struct sc
 
 static void report_skip(struct scenario_replay *s, const char *path, const struct job *job,
                         const char *missing) {
-    s->verdict->counts.skipped++;
-    s->printer->skipped(s->options, path, job->impl, missing);
+    triage_take_test(
+        &s->triage,
+        &(struct test){.end = TEST_SKIPPED, .path = path, .job = job, .missing = missing});
     if (!scenario_is_regression_test(job->scenario)) return;
     s->has_skipped_test = true;
     verdict_add(s->verdict, EXIT_UNREACHED, "kept-test",
@@ -129,13 +137,6 @@ static void read_files(struct scenario_replay *s) {
 
 /* ---- results ---- */
 
-static enum exit_code code_of_replay(const struct job_result *failure) {
-    if (failure->has_died) return EXIT_VIOLATED;
-    bool is_undecided = failure->play.outcome == PLAY_UNDECIDED;
-    if (failure->play.outcome == PLAY_VIOLATED) return exit_code_of(&failure->outcome);
-    return is_undecided ? EXIT_UNREACHED : EXIT_VIOLATED;
-}
-
 /* Returns the assumption of the scenario that explains its failure or makes its pass meaningless, or
  * nullptr. The core, its mutants and a node that the file itself names must meet all assumptions. */
 static const char *unmet_assumption(const struct common_options *o, const struct job *job,
@@ -152,22 +153,22 @@ static const char *unmet_assumption(const struct common_options *o, const struct
 }
 
 /* Such a scenario still runs, because users may write one, but its failure proves no bug. */
-static void warn_of_broken_guarantee(const struct scenario_report *report) {
-    const struct scenario *scenario = report->job->scenario;
-    const struct batch_result *r = report->result;
-    if (r->broken == 0 || (r->failure == nullptr && !scenario_expects_failure(scenario))) return;
-    output_remark("%s:%u: the scenario needs %s, which the node or a setting rules out",
-                  report->path, scenario->statements[r->broken_at].line,
-                  guarantees_rule_out(r->broken));
+static void warn_of_broken_guarantee(const struct test *test) {
+    const struct scenario *scenario = test->job->scenario;
+    const struct play_result *play = &test->result->play;
+    if (play->broken == 0 || (!test->result->has_failed && !scenario_expects_failure(scenario)))
+        return;
+    output_remark("%s:%u: the scenario needs %s, which the node or a setting rules out", test->path,
+                  scenario->statements[play->broken_at].line, guarantees_rule_out(play->broken));
 }
 
-static void warn_of_clients(const struct scenario_report *report) {
-    const struct result_count *items = report->result->warnings.items;
+static void warn_of_clients(const struct test *test) {
+    const struct result_count *items = test->result->warnings.items;
     for (size_t i = 0; i < RESULT_WARNING_COUNT && items[i].failures > 0; i++) {
         char line[RESULT_WARNING_SIZE];
         struct text t = text_begin(line, sizeof line);
         result_add_warning(&t, &items[i]);
-        warning_print("client", "%s: %s", report->path, line);
+        warning_print("client", "%s: %s", test->path, line);
     }
 }
 
@@ -176,110 +177,79 @@ static bool expects_failure(const struct job *job) {
 }
 
 /* A scenario that expects a violation shows nothing to hold. */
-static struct verdict judge_pass(const struct scenario_report *report, struct verdict *whole) {
-    const struct job *job = report->job;
-    const struct batch_result *r = report->result;
+static struct verdict judge_pass(const struct test *test, struct verdict *whole) {
+    const struct job *job = test->job;
+    const struct job_result *r = test->result;
     const struct rules_off off = rules_off_for(job->impl, r->judged.level);
     const struct campaign runs = {.impl = job->impl,
                                   .enabled = r->judged.enabled,
                                   .ignored = r->judged.ignored,
                                   .rules_off = &off};
     struct verdict v = {0};
-    v.claims = claims_make(
-        &(struct claimed_runs){.campaign = &runs,
-                               .counts = &r->judged.cases,
-                               .has_passed = r->failure == nullptr && !expects_failure(job),
-                               .has_lost_track = r->judged.has_lost_track,
-                               .is_store = node_is_store(job->impl)});
+    v.claims = claims_make(&(struct claimed_runs){
+        .campaign = &runs,
+        .counts = &r->judged.cases,
+        .has_passed = !r->has_failed && r->known == nullptr && !expects_failure(job),
+        .has_lost_track = r->judged.has_lost_track,
+        .is_store = node_is_store(job->impl)});
     /* The faults of a scenario are its own. */
     free(v.claims.others);
     v.claims.others = nullptr;
-    if (r->judged.has_stopped_clients && r->failure == nullptr)
+    if (r->judged.has_stopped_clients && !r->has_failed)
         output_remark("note: %s: raftsim stopped the workload at %u entries, because the node took "
                       "no snapshot",
-                      report->path, job->impl->log_max / 4 * 3);
+                      test->path, job->impl->log_max / 4 * 3);
     verdict_check_decoder(&v, &r->judged.cases, 0);
     for (size_t i = 0; i < v.notice_count; i++) {
         const struct notice *n = &v.notices[i];
-        if (n->code == EXIT_PASSED) warning_print(n->kind, "%s: %s", report->path, n->text);
-        else verdict_add(whole, n->code, n->kind, "%s: %s", report->path, n->text);
+        if (n->code == EXIT_PASSED) warning_print(n->kind, "%s: %s", test->path, n->text);
+        else verdict_add(whole, n->code, n->kind, "%s: %s", test->path, n->text);
     }
     return v;
 }
 
-static struct scenario_report report_of(const struct scenario_replay *s, const struct job *job,
-                                        const struct batch_result *result) {
-    return (struct scenario_report){.path = s->files.paths[job - s->jobs],
-                                    .job = job,
-                                    .result = result,
-                                    .program = s->options->program,
-                                    .is_verbose = s->options->is_verbose};
+static struct test test_of(const struct scenario_replay *s, const struct job *job,
+                           const struct job_result *result) {
+    return (struct test){.path = s->files.paths[job - s->jobs], .job = job, .result = result};
 }
 
-static void conclude_replay(struct scenario_replay *s, struct scenario_report report) {
-    const struct common_options *o = s->options;
-    const struct batch_result *result = report.result;
-    if (result->failure == nullptr) s->verdict->counts.passed++;
-    else
-        verdict_add_failure(s->verdict, report.nondeterminism != nullptr
-                                            ? EXIT_NONDETERMINISTIC
-                                            : code_of_replay(result->failure));
-    if (report.nondeterminism != nullptr)
-        output_remark("nondeterminism: the same scenario and seed gave two results");
-    if (expects_failure(report.job)) s->verdict->failed_option = nullptr;
-    struct verdict verdict = judge_pass(&report, s->verdict);
-    report.verdict = &verdict;
-    report.names_unchecked = o->is_verbose || node_facts(report.job->impl)->decoder != nullptr;
-    s->printer->finished(o, &report, s->verdict);
-    warn_of_broken_guarantee(&report);
-    warn_of_clients(&report);
-    s->runs += result->runs;
-    s->ignored_harm += result->ignored_harm;
-    s->verdict->counts.steps += result->steps;
+static void conclude_test(struct scenario_replay *s, struct test test) {
+    if (expects_failure(test.job)) s->verdict->failed_option = nullptr;
+    struct verdict verdict = judge_pass(&test, s->verdict);
+    test.verdict = &verdict;
+    triage_take_test(&s->triage, &test);
+    warn_of_broken_guarantee(&test);
+    warn_of_clients(&test);
+    s->runs += test.result->runs;
+    s->ignored_harm += test.result->ignored_harm;
+    s->verdict->counts.steps += test.steps;
     verdict_free(&verdict);
 }
 
-/* The trace has ended at the early warning. */
-static void trace_harm(struct scenario_replay *s, const struct job *job,
-                       const struct job_result *failure) {
-    static struct job_result end;
-    struct job past = scenario_harm_job(job, failure->seed);
-    past.trace = &s->tracing.trace;
-    s->tracing.trace.is_resumed = s->tracing.ring == nullptr;
-    if (s->tracing.trace.is_resumed) s->tracing.trace.from = failure->play.steps;
-    (void)job_run(&past, &end);
-}
-
-static void on_finished(void *context, size_t job, const struct batch_result *played) {
-    static struct job_result failure;
+static bool on_finished(void *context, size_t index, const struct job_result *result,
+                        const struct observer *observer) {
     struct scenario_replay *s = context;
-    const struct common_options *o = s->options;
-    struct batch_result copy = *played, *result = &copy;
-    struct scenario_report report = report_of(s, &s->jobs[job], result);
-    const char *assumption = unmet_assumption(o, report.job, result->failure);
-    if (assumption == nullptr && result->failure != nullptr) {
-        failure = *played->failure;
-        result->failure = &failure;
-        if (scenario_harm_add(report.job, &failure) && o->has_trace)
-            trace_harm(s, report.job, &failure);
-        repetition_of_scenario(o, &s->tracing, &report);
-    }
-    if (o->has_trace) tracing_end(&s->tracing, o);
-    if (assumption != nullptr) report_skip(s, report.path, report.job, assumption);
-    else if (!kept_search_is_needed(o, report.job, result)) conclude_replay(s, report);
-    else s->claims[s->claim_count++] = (struct kept_claim){.job = report.job, .result = *result};
+    const struct test test = test_of(s, &s->jobs[index], result);
+    const char *assumption =
+        unmet_assumption(s->options, test.job, result->has_failed ? result : nullptr);
+    (void)observer;
+    if (assumption != nullptr) report_skip(s, test.path, test.job, assumption);
+    else if (!kept_search_is_needed(s->options, test.job, result)) conclude_test(s, test);
+    else s->claims[s->claim_count++] = kept_claim_of(test.job, result);
+    if (s->options->has_trace) tracing_end(&s->triage.tracing, s->options);
+    return true;
 }
 
 /* Returns false after Ctrl-C, or with os_error set. */
 static bool conclude_kept_tests(struct scenario_replay *s) {
     const bool is_done =
-        kept_search_run(s->options, s->claims, s->claim_count, s->printer->findings, s->verdict);
+        kept_search_run(s->options, s->claims, s->claim_count, s->own->read_options, s->verdict);
     for (struct kept_claim *claim = s->claims; claim < s->claims + s->claim_count; claim++) {
-        struct scenario_report report = report_of(s, claim->job, &claim->result);
-        report.campaign_seeds = claim->seeds;
-        report.missed_case = claim->missed_case;
-        if (claim->is_decided || claim->failure != nullptr) conclude_replay(s, report);
-        free(claim->failure);
+        struct test test = test_of(s, claim->job, claim->result);
+        test.campaign_seeds = claim->seeds;
+        test.missed_case = claim->missed_case;
+        test.reason = claim->reason[0] != 0 ? claim->reason : nullptr;
+        if (is_done || test.reason != nullptr) conclude_test(s, test);
     }
     return is_done;
 }
@@ -306,10 +276,10 @@ static void run_files(struct scenario_replay *s) {
                                    .context = s};
     const double start = clock_seconds();
     interrupt_catch();
-    if (!scenario_batch_run(&batch) || interrupt_signal || !conclude_kept_tests(s))
+    if (!scenario_batch_run(&batch) || !conclude_kept_tests(s))
         verdict_add_abort(s->verdict, "run the scenarios");
     else if (counts->skipped > 0 && !s->has_skipped_test &&
-             counts->passed + counts->failed + counts->unreadable == 0)
+             counts->passed + counts->failed + counts->known + counts->unreadable == 0)
         report_nothing_tested(s);
     counts->seconds = clock_seconds() - start;
     counts->steps += batch.rest_steps;
@@ -328,30 +298,40 @@ static bool replay_files(struct scenario_replay *s) {
                     o->has_trace ? "--trace" : "--after");
         return false;
     }
-    tracing_begin(&s->tracing, o);
-    if (o->has_trace && s->files.count > 0) s->jobs[0].trace = &s->tracing.trace;
+    static struct ignored ignored;
+    if (o->has_trace && s->files.count > 0) {
+        ignored = job_find_ignored(s->jobs[0], o->campaign.known);
+        s->jobs[0].ignored = &ignored;
+        s->jobs[0].known = nullptr;
+        s->jobs[0].trace = &s->triage.tracing.trace;
+    }
     struct trial_memory *trial = trial_process_memory();
     if (trial == nullptr) run_files(s);
     else if (s->files.count > 0) repetition_serve_job(&s->jobs[0], trial);
     return trial == nullptr;
 }
 
-bool scenario_replay_run(const struct common_options *o, const struct scenario_options *own,
-                         const struct scenario_printer *printer, struct verdict *v,
-                         uint64_t *runs) {
-    struct scenario_replay s = {.options = o, .own = own, .printer = printer, .verdict = v};
-    if (!file_list_make(&s.files, own->paths, own->path_count)) {
+void scenario_replay_run(const struct common_options *o, const struct scenario_options *own,
+                         struct verdict *v) {
+    struct scenario_replay s = {.options = o, .own = own, .verdict = v};
+    const bool is_listed = file_list_make(&s.files, own->paths, own->path_count);
+    if (!is_listed)
         verdict_add(v, EXIT_USAGE, "input", "cannot list the scenarios: %s: %s", os_error.operation,
                     os_error_cause(&os_error));
-        return false;
-    }
-    const bool has_run = replay_files(&s);
+    triage_begin(&s.triage, o, v);
+    const bool has_run = is_listed && replay_files(&s);
     verdict_conclude(v, o->warnings_are_errors);
-    *runs = s.runs;
+    o->printer->summary(&(struct summary){.kind = SUMMARY_SCENARIOS,
+                                          .campaign = &o->campaign,
+                                          .is_empty = !has_run,
+                                          .runs = s.runs},
+                        v);
+    triage_free(&s.triage);
+    if (!is_listed) return;
     for (size_t i = 0; i < s.files.count; i++) scenario_free(&s.scenarios[i]);
+    for (size_t i = 0; i < s.claim_count; i++) free(s.claims[i].result);
     free(s.scenarios);
     free(s.jobs);
     free(s.claims);
     file_list_free(&s.files);
-    return has_run;
 }

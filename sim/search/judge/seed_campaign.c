@@ -17,16 +17,17 @@
 #include "node/catalog/nodes.h"
 #include "search/campaign/resume_file.h"
 #include "search/triage/known_policy.h"
+#include "search/triage/printer.h"
 #include "search/triage/repro_command.h"
 #include "search/triage/run_file.h"
-#include "search/triage/run_findings.h"
+#include "search/triage/seed_findings.h"
 #include "server_trial.h"
 
 /* A finding at the end of a timed campaign may be repeated, saved and shrunk for this much longer. */
 constexpr int FINDING_GRACE_SECONDS = 5;
 
 static void on_killed(void *context, uint64_t seed, int signal_number) {
-    progress_line_clear(&((struct run_findings *)context)->line);
+    progress_line_clear(&((struct triage *)context)->line);
     fprintf(stderr,
             "raftsim: seed %" PRIu64 ": its worker was killed externally by %s; restarting it\n",
             seed, crash_signal_name(signal_number));
@@ -43,7 +44,7 @@ static double time_left(const struct campaign *c, const struct tally *tally, dou
 
 static void on_progress(void *context, const struct campaign *c, const struct tally *tally,
                         double seconds) {
-    struct run_findings *s = context;
+    struct triage *s = context;
     char words[OUTPUT_TEXT_MAX];
     struct text t = text_begin(words, sizeof words);
     if (s->options->is_quiet || !progress_line_is_due(&s->line)) return;
@@ -60,8 +61,7 @@ static void on_progress(void *context, const struct campaign *c, const struct ta
 }
 
 /* Runs the one seed of the campaign with a trace. The campaign runs it again for the verdict. */
-static bool trace_seed(struct run_findings *s) {
-    const struct campaign *c = &s->of_seed.campaign;
+static bool trace_seed(struct triage *s, const struct campaign *c) {
     static struct job_result result;
     struct job job = job_of_seed(c, c->first, nullptr);
     if (config_problem(&job.config) != nullptr) return true; /* The campaign reports it. */
@@ -83,7 +83,7 @@ static bool export_seed(const struct common_options *o, struct verdict *v) {
     return run_file_export(o, run, v) || interrupt_signal;
 }
 
-static void check_slow_seed(struct run_findings *s, const struct slow_seed *slow) {
+static void check_slow_seed(struct triage *s, const struct slow_seed *slow) {
     const struct common_options *o = s->options;
     char command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
@@ -107,7 +107,7 @@ static void check_preemption(struct verdict *v) {
 }
 
 /* Adds the reasons, other than findings, for which the campaign does not pass. */
-static void check_result(struct run_findings *s, const struct campaign_result *r) {
+static void check_result(struct triage *s, const struct campaign_result *r) {
     const struct campaign *c = &s->options->campaign;
     struct verdict *v = s->verdict;
     bool is_stopped = r->findings > 0 && !c->keep_going;
@@ -140,26 +140,29 @@ static void check_result(struct run_findings *s, const struct campaign_result *r
 }
 
 /* `differential` is nullptr without --base. */
-static void report_result(struct run_findings *s, const struct campaign_result *result,
-                          const struct differential *differential, double seconds,
-                          const struct campaign_options *own) {
+static void report_result(struct triage *s, const struct campaign_result *result,
+                          const struct differential *differential, double seconds) {
     const struct common_options *o = s->options;
-    known_policy_apply_rates(o, &o->campaign, result, s->verdict, run_findings_investigate, s);
-    run_findings_test_conditions(s);
+    /* The time limit is that of the seeds. It would leave the conditions of known findings untested. */
+    if (o->campaign.seconds > 0) interrupt_after(0);
+    known_policy_apply_rates(o, &o->campaign, result, s->verdict, seed_findings_investigate, s);
+    seed_findings_test_conditions(s);
     check_result(s, result);
     recheck_end(&s->recheck, s->verdict);
     finding_table_sort(&s->groups);
-    struct summary summary = {.campaign = &o->campaign,
-                              .result = result,
-                              .groups = &s->groups,
-                              .differential = differential,
-                              .build = node_build_id(o->campaign.impl),
-                              .options = repro_options(&o->campaign),
-                              .seconds = seconds,
-                              .has_counts = o->has_coverage,
-                              .is_verbose = o->is_verbose};
+    struct summary summary = {
+        .kind = SUMMARY_SEEDS,
+        .campaign = &o->campaign,
+        .result = result,
+        .groups = &s->groups,
+        .differential = differential,
+        .build = node_build_id(o->campaign.impl),
+        .options = repro_options(&o->campaign),
+        .seconds = seconds,
+        /* If the first seed already has an invalid setting, the error is all there is to print. */
+        .is_empty = result->has_invalid_seed && result->tally.runs == 0};
     conclusion_draw(o, &summary, s->verdict);
-    own->print_summary(o, &summary, s->verdict);
+    o->printer->summary(&summary, s->verdict);
 }
 
 /* The seeds of an executable last only seconds, in which no leak reaches a limit. The test costs as much as a few of
@@ -172,7 +175,6 @@ static void test_idle_cluster(const struct common_options *o, const struct campa
         return;
     if (o->campaign.seconds > 0) interrupt_after(0);
     if (!idle_test_run(o, v)) verdict_add_abort(v, "run the test of an idle cluster");
-    if (o->campaign.seconds > 0) interrupt_after(FINDING_GRACE_SECONDS);
 }
 
 static bool begin_resume(struct resume_file *f, const char *path, struct campaign *c) {
@@ -192,24 +194,25 @@ enum exit_code seed_campaign_run(struct common_options options, const struct cam
     struct resume_file resume;
     if (!begin_resume(&resume, own->resume_path, &options.campaign)) return EXIT_USAGE;
     interrupt_catch();
-    struct run_findings s;
-    run_findings_begin(&s, o, own->printer, verdict);
-    struct campaign_watcher watcher = {.failed = run_findings_take,
+    struct triage s;
+    triage_begin(&s, o, verdict);
+    struct campaign_watcher watcher = {.failed = seed_findings_take,
                                        .killed = on_killed,
                                        .progress = on_progress,
                                        .context = &s,
-                                       .time_use = o->is_verbose ? &s.time_use : nullptr};
+                                       .time_use =
+                                           o->printer->shows_time_use ? &s.time_use : nullptr};
     struct paired_campaign paired = {.result.seed_next = o->campaign.first};
     const bool has_seeds = server_trial_run(&o->campaign, &watcher, verdict, &paired.result);
     if (own->rechecks && has_seeds) recheck_begin(&s.recheck, &options, verdict);
     if (o->campaign.seconds > 0 && own->base == nullptr)
         interrupt_after(o->campaign.seconds + FINDING_GRACE_SECONDS);
     double start = clock_seconds();
-    s.of_seed = options;
+    struct common_options of_seed = options;
     if (o->has_trace || o->export != nullptr)
-        s.of_seed.campaign.ignored = known_policy_ignored(&o->campaign, o->campaign.first, nullptr);
-    if (o->has_trace && !trace_seed(&s)) return EXIT_INTERNAL;
-    if (o->export != nullptr && !export_seed(&s.of_seed, verdict)) return EXIT_INTERNAL;
+        of_seed.campaign.ignored = known_policy_ignored(&o->campaign, o->campaign.first, nullptr);
+    if (o->has_trace && !trace_seed(&s, &of_seed.campaign)) return EXIT_INTERNAL;
+    if (o->export != nullptr && !export_seed(&of_seed, verdict)) return EXIT_INTERNAL;
     const bool has_base = has_seeds && own->base != nullptr;
     if (has_base) base_comparison_run(&s, own->base, &watcher, &paired);
     else if (has_seeds) campaign_run(&o->campaign, &watcher, &paired.result);
@@ -223,8 +226,8 @@ enum exit_code seed_campaign_run(struct common_options options, const struct cam
     }
     const double seconds = clock_seconds() - start;
     if (!has_base) test_idle_cluster(o, &paired.result, verdict);
-    report_result(&s, &paired.result, has_base ? &paired.differential : nullptr, seconds, own);
-    run_findings_free(&s);
+    report_result(&s, &paired.result, has_base ? &paired.differential : nullptr, seconds);
+    triage_free(&s);
     paired_campaign_free(&paired);
     return verdict->code;
 }

@@ -1,5 +1,5 @@
 /* seed_campaign.h - raftsim run: a campaign of many seeds, from the first seed to the verdict.
- * run_findings.h handles each finding. */
+ * triage.h handles each finding. */
 #ifndef SEED_CAMPAIGN_H
 #define SEED_CAMPAIGN_H
 
@@ -11,9 +11,6 @@ struct campaign_options {
     const char *resume_path;      /* The file of --continue; nullptr: none. */
     bool rechecks;                /* See recheck.h. */
     const struct node_impl *base; /* See base_comparison.h; nullptr: there is none. */
-    const struct finding_printer *printer;
-    /* Gets the concluded verdict, and adds to it what it cannot write. */
-    void (*print_summary)(const struct common_options *, const struct summary *, struct verdict *);
 };
 
 /* `options.campaign.known` must be set. `verdict` holds the notices about the scenarios of those known findings. Returns

@@ -42,6 +42,7 @@ static void take_text(struct shrink_result *r) {
     r->is_of_other_run = r->state->is_of_other_run[version % 2];
     r->failure = &r->state->failures[version % 2];
     r->description = &r->state->descriptions[version % 2];
+    r->warnings = &r->state->warnings[version % 2];
     if (!r->failure->is_found) r->failure = nullptr;
 }
 
@@ -127,8 +128,8 @@ bool shrink_driver_run(const struct shrink_input *input,
     if (state == SUBPROCESS_FAILED) return false;
     bool has_stopped = out->is_late || out->is_interrupted || out->state->has_failure;
     out->has_died = state != SUBPROCESS_DONE;
-    out->is_cut_short =
-        !input->is_recorded_only && !input->is_unshrunk && has_stopped && !out->state->is_complete;
+    out->is_cut_short = !input->is_recorded_only && input->further == nullptr && has_stopped &&
+                        !out->state->is_complete;
     if (out->is_cut_short && out->state->draft_version != 0) take_draft(out->state);
     if (out->is_cut_short && out->state->version != 0) note_cut(out, input);
     take_text(out);
@@ -160,7 +161,7 @@ struct job shrink_input_job(const struct shrink_input *input) {
                         .first = input->seed,
                         .last = input->seed,
                         .enabled = input->enabled,
-                        .named = input->named,
+                        .passes_warnings = input->passes_warnings,
                         .hang_seconds = CAMPAIGN_HANG_SECONDS,
                         .is_quiet = true};
 }

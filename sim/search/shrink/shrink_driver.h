@@ -17,6 +17,7 @@ struct shrink_result {
     const char *text; /* The best scenario so far, with a final 0; nullptr: there is none. */
     const struct signature *failure;       /* The failure of that scenario; nullptr: unknown. */
     const struct description *description; /* The cluster at that failure, if that is known. */
+    const struct cited_warnings *warnings; /* Those before it, likewise. */
     bool is_of_other_run; /* It does not come from the input, and a comment in it says so. */
     size_t size;
     uint32_t version; /* Of that text; it grows with each better one. */

@@ -9,6 +9,7 @@
 #include "base/os/clock.h"
 #include "node/catalog/wording.h"
 #include "run/scenario/scenario_print.h"
+#include "search/campaign/known.h"
 #include "search/shrink/passes/pass_order.h"
 #include "search/shrink/timed/timed_scenario.h"
 
@@ -23,26 +24,35 @@ size_t session_cost(const struct scenario *s) {
     return has_few ? 3 * length + 2 : 2 * length;
 }
 
+static char *write_result(const struct session *a, const struct scenario *s,
+                          const struct signature *failure) {
+    const struct shrink_input *input = a->input;
+    if (input->is_recorded_only || input->further != nullptr) return scenario_to_text(s);
+    const struct kept_origin origin = input->origin.seeds == 0 && input->scenario != nullptr
+                                          ? kept_test_origin(input->scenario)
+                                          : input->origin;
+    struct passed_warnings warnings = (failure != nullptr ? failure : &a->failure)->warnings;
+    known_drop_harmless(input->known, &warnings);
+    return signature_write_test(&a->failure, &warnings, &origin, s);
+}
+
 /* Double buffering: writes the buffer that the parent is not reading, then makes it current. */
 void session_publish(struct session *a, const struct scenario *s, struct source from,
                      const struct signature *failure) {
     struct shrink_state *state = a->state;
     const struct short_run source = from.run;
     uint32_t next = state->version + 1;
-    char *text =
-        a->input->is_recorded_only ? scenario_to_text(s) : signature_write_test(&a->failure, s);
+    char *text = write_result(a, s, failure);
     FILE *out = text != nullptr ? fmemopen(state->texts[next % 2], SHRINK_TEXT_MAX, "w") : nullptr;
     if (out != nullptr) fputs(text, out);
     free(text);
     if (out == nullptr) return;
-    if (source.steps != 0 && a->later_origin[0] == 0)
+    if (source.steps != 0 && !a->input->passes_warnings)
         fprintf(out,
                 "# Shrunk from another run: the settings of seed %" PRIu64
                 ", %u steps, and random seed %" PRIu64 ".\n",
                 a->input->seed, source.steps, source.seed);
-    else if (a->later_origin[0] != 0)
-        fprintf(out, "# Shrunk from another run, which has shown the harm: %s.\n",
-                source.steps != 0 ? "one with the same settings" : a->later_origin);
+    else if (source.steps != 0) fputs("# Shrunk from another run with the same settings.\n", out);
     bool is_written = fflush(out) == 0 && !ferror(out);
     long size = ftell(out);
     fclose(out);
@@ -50,12 +60,9 @@ void session_publish(struct session *a, const struct scenario *s, struct source 
     if (!is_written || size <= 0) return;
     state->sizes[next % 2] = (size_t)size;
     state->failures[next % 2] = failure != nullptr ? *failure : (struct signature){0};
-    struct violation *v = &state->failures[next % 2].violation;
-    v->harm.searched_runs = state->harm.searched_runs;
-    v->harm.searched_steps = state->harm.searched_steps;
-    violation_name(v, a->input->named);
     if (failure != nullptr) state->descriptions[next % 2] = a->shrinker.description;
-    state->is_of_other_run[next % 2] = source.steps != 0 || a->input == &a->later_input;
+    if (failure != nullptr) state->warnings[next % 2] = a->shrinker.warnings;
+    state->is_of_other_run[next % 2] = source.steps != 0;
     state->length = shrink_length(s);
     state->cost = session_cost(s);
     state->version = next;
@@ -67,7 +74,7 @@ void session_publish_draft(struct session *a, const struct scenario *s) {
     const uint32_t version = state->draft_version;
     struct shrink_draft *next = &state->drafts[(version + 1) % 2];
     if (version != 0 && session_cost(s) >= state->drafts[version % 2].cost) return;
-    char *text = signature_write_test(&a->failure, s);
+    char *text = write_result(a, s, nullptr);
     if (text != nullptr && strlen(text) < sizeof next->text) {
         stpcpy(next->text, text);
         next->length = shrink_length(s);
@@ -142,6 +149,7 @@ void session_open(struct session *a, const struct shrink_input *input, struct sh
     a->state = state;
     supervisor_simulator_new(&a->simulator, input->impl, input->enabled, &a->place);
     a->simulator.cluster->place = &a->place;
+    if (input->passes_warnings) a->simulator.warnings = &a->warnings;
     a->shrinker.keeps_options = input->keeps_options;
     a->shrinker.keeps_odd_voters = wording_of(input->impl->name) == WORDING_LAB;
     a->shrinker.trials.simulator = &a->simulator;

@@ -33,12 +33,8 @@ struct reduction {
 };
 
 struct session {
-    const struct shrink_input *input; /* The caller's, or `later_input`. */
-    struct shrink_input
-        later_input; /* Another run, in which the early warning of the input has a harm. */
-    struct scenario later_scenario; /* That of this run, if it is no seed; owned. */
-    char later_origin[96];          /* Names that run, unless it continues the input. */
-    struct passed_warning warning;  /* The simulator's, while its runs continue past one. */
+    const struct shrink_input *input;
+    struct passed_warnings warnings; /* The simulator's, while its runs continue past them. */
     struct shrink_state *state;
     struct simulator simulator, *reference;
     struct cluster_place place; /* Of that simulator, for the node that a crash involves. */

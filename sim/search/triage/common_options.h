@@ -1,5 +1,5 @@
 /* common_options.h - the options that several commands share. The command line fills them in, and passes them to
- * the sessions and sim/search, which get a command's own options as further arguments. */
+ * sim/search, which gets a command's own options as further arguments. */
 #ifndef COMMON_OPTIONS_H
 #define COMMON_OPTIONS_H
 
@@ -7,6 +7,8 @@
 #include "base/os/terminal/output.h"
 #include "node/catalog/nodes.h"
 #include "search/campaign/campaign.h"
+
+struct printer;
 
 struct common_options {
     const char *program; /* As it was typed. */
@@ -36,11 +38,8 @@ struct common_options {
     const char *junit;       /* The file that gets JUnit XML; nullptr: none. */
 
     /* What is printed. */
-    enum output_format format;
-    bool is_quiet;     /* Only failures are printed. */
-    bool is_verbose;   /* A finding includes its last actions and the node states. */
-    bool is_github;    /* Annotations and a summary for GitHub Actions. */
-    bool has_coverage; /* The table of coverage points. */
+    const struct printer *printer;
+    bool is_quiet; /* No progress is shown. */
     bool has_trace;
     uint64_t trace_until; /* The step after which the trace ends; 0: the end of the run. */
     uint32_t trace_last;  /* Print only so many of its last lines; 0: all. */

@@ -11,6 +11,7 @@
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
 #include "base/os/warning.h"
+#include "later_failure.h"
 #include "named_outputs.h"
 #include "outcome_text.h"
 #include "repro_command.h"
@@ -19,7 +20,7 @@
 #include "search/campaign/job.h"
 #include "search/campaign/known_rate.h"
 #include "search/campaign/pattern.h"
-#include "stored_finding.h"
+#include "stored_scenario.h"
 
 /* ---- loading ---- */
 
@@ -62,32 +63,11 @@ bool known_policy_load(const struct common_options *o, struct known_list *out) {
 
 /* ---- harmless findings ---- */
 
-struct seed_run {
-    struct job run;
-    const struct known_list *known;
-    const struct known_entry *until;
-    struct job_result result;
-};
-
-static bool has_harmless(const struct known_list *list) {
-    for (size_t i = 0; i < list->count; i++)
-        if (list->entries[i].is_harmless) return true;
-    return false;
-}
-
-static const struct outcome *run_seed(void *context) {
-    struct seed_run *s = context;
-    if (!job_run(&s->run, &s->result) || !s->result.has_failed) return nullptr;
-    return known_find(s->known, &s->result.outcome) != s->until ? &s->result.outcome : nullptr;
-}
-
 struct ignored known_policy_ignored(const struct campaign *c, uint64_t seed,
                                     const struct known_entry *until) {
-    struct seed_run s = {.run = job_of_seed(c, seed, nullptr), .known = c->known, .until = until};
-    if (config_problem(&s.run.config) != nullptr || !has_harmless(c->known)) return c->ignored;
-    harmless_loop_run(&(struct harmless_loop){
-        .known = c->known, .ignored = &s.run.config.ignored, .run = run_seed, .context = &s});
-    return s.run.config.ignored;
+    struct job job = job_of_seed(c, seed, nullptr);
+    job.until = until;
+    return config_problem(&job.config) != nullptr ? c->ignored : job_find_ignored(job, c->known);
 }
 
 /* ---- scenarios ---- */
@@ -106,7 +86,7 @@ static void report_other_failure(const struct common_options *o, const struct kn
         text_add(&t, ")");
     }
     text_add(&t, ": %s; reproduce: ", outcome_describe(outcome).message);
-    stored_finding_add_command(o, entry->scenario, impl, &t);
+    stored_scenario_add_command(o, entry->scenario, impl, &t);
     verdict_add(v, exit_code_of(outcome), "known-scenario",
                 "%s:%u: new finding: %s now fails with %s%s", list->path, entry->line,
                 entry->scenario, signature, details);
@@ -139,44 +119,74 @@ static void report_stale(const struct known_list *list, const struct known_entry
             play->skipped == 1 ? "is" : "are");
 }
 
+static bool is_of_entry(const struct known_entry *entry, const struct outcome *outcome) {
+    return known_accepts(entry, outcome_run_end(outcome, true).signature,
+                         &outcome->result.circumstances);
+}
+
+/* A stall that the entry accepts is only screened (run.h). Any other failure that screening shows is a new finding only at the full
+ * limit. The entry may also be that of the failure to which the scenario leads after an early warning. */
+static bool play_for_entry(const struct common_options *o, struct job job, struct job_result *out) {
+    static struct job_result later;
+    const struct known_entry *entry = job.until;
+    job.screens_stalls =
+        !o->warnings_are_errors && scenario_find(job.scenario, FORM_LIVENESS) != nullptr;
+    if (!job_run(&job, out)) return false;
+    if (!out->has_finding || out->has_died || is_of_entry(entry, &out->outcome)) return true;
+    const bool was_screened = job.screens_stalls;
+    job.screens_stalls = false;
+    if (was_screened && !job_run(&job, out)) return false;
+    if (later_failure_follow(&job, out, nullptr, nullptr, &later) &&
+        is_of_entry(entry, &later.outcome))
+        *out = later;
+    return true;
+}
+
+/* With its own rule ignored, the scenario of an entry would seem to be stale. */
+static struct ignored ignored_beside(const struct ignored *all, const struct known_entry *entry) {
+    struct ignored others = {0};
+    for (const struct ignored_signature *s = all->items; s < all->items + all->count; s++)
+        if (s->message != IGNORED_OUTSIDE_PAPER &&
+            !(pattern_check(entry->pattern) & check_bit(message_table[s->message].check)))
+            others.items[others.count++] = *s;
+    return others;
+}
+
 static enum exit_code check_entry(const struct common_options *o, const struct known_list *list,
                                   struct known_entry *entry, const struct node_impl *impl,
                                   struct verdict *v) {
+    static struct job_result r;
     struct scenario scenario;
-    struct stored_finding stored = {.scenario = &scenario,
-                                    .impl = impl,
-                                    .known = list,
-                                    .entry = entry,
-                                    .trusts_entry = !o->warnings_are_errors};
-    char signature[OUTCOME_SIGNATURE_MAX];
     if (!load_scenario(list, entry, &scenario)) return EXIT_USAGE;
-    bool is_done = stored_finding_replay(&stored, o);
+    struct job job = stored_scenario_job(o, &scenario, impl);
+    const struct ignored ignored = ignored_beside(&o->campaign.ignored, entry);
+    job.ignored = &ignored;
+    job.known = list;
+    job.until = entry;
+    const bool is_done = play_for_entry(o, job, &r);
     scenario_free(&scenario);
     if (interrupt_signal) return EXIT_INTERRUPTED;
     if (!is_done) {
         os_error_print("replay %s", entry->scenario);
         return EXIT_INTERNAL;
     }
-    if (stored.is_ruled_out) {
+    if (r.play.broken != 0) {
         verdict_add(v, EXIT_PASSED, "known-scenario",
                     "%s:%u: %s was skipped: it needs %s, which the node rules out", list->path,
-                    entry->line, entry->scenario, guarantees_rule_out(stored.result->play.broken));
+                    entry->line, entry->scenario, guarantees_rule_out(r.play.broken));
         return EXIT_PASSED;
     }
-    if (!stored.has_failed && stored.result->play.outcome != PLAY_UNDECIDED) {
+    if (!r.has_finding && r.play.outcome != PLAY_UNDECIDED) {
         /* Without its check, the scenario would seem to be stale. */
         if (!(pattern_check(entry->pattern) & ~o->campaign.enabled))
-            report_stale(list, entry, &stored.result->play, v);
+            report_stale(list, entry, &r.play, v);
         return EXIT_PASSED;
     }
-    outcome_signature(&stored.outcome, signature);
-    const struct circumstances *run = &stored.outcome.result.circumstances;
     struct known_entry *accepting = nullptr;
-    if (known_accepts(entry, signature, run)) accepting = entry;
-    else if (entry->migration.may_meet_other_bug)
-        accepting = known_find_signature(list, signature, run);
+    if (is_of_entry(entry, &r.outcome)) accepting = entry;
+    else if (entry->migration.may_meet_other_bug) accepting = known_find(list, &r.outcome);
     if (accepting != nullptr) accepting->is_reproduced = true;
-    else report_other_failure(o, list, entry, impl, &stored.outcome, v);
+    else report_other_failure(o, list, entry, impl, &r.outcome, v);
     return EXIT_PASSED;
 }
 

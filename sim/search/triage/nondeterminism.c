@@ -225,15 +225,6 @@ void nondeterminism_add_lines(struct text *t, const struct nondeterminism *n, co
     text_add(t, "%s", n->command);
 }
 
-void nondeterminism_print(const struct nondeterminism *n) {
-    char lines[2 * OUTPUT_COMMAND_MAX];
-    struct text t = text_begin(lines, sizeof lines);
-    nondeterminism_add_lines(&t, n, "\n  ");
-    struct output_buffer wrapped;
-    fputs(lines + 1, output_buffer_begin(&wrapped));
-    output_buffer_print(&wrapped, stdout);
-}
-
 /* ---- JSON ---- */
 
 static void put_end(struct json_writer *w, const struct run_end *end) {

@@ -33,8 +33,6 @@ const char *nondeterminism_again(const struct nondeterminism *n);
 /* Adds the diagnosis, the usual causes, and the command unless it is verified. Each line starts with
  * `before`. */
 void nondeterminism_add_lines(struct text *t, const struct nondeterminism *n, const char *before);
-/* Prints those lines on stdout. */
-void nondeterminism_print(const struct nondeterminism *n);
 /* Adds "usual causes in LANGUAGE: ...". */
 void nondeterminism_add_causes(struct text *t, enum divergence_cause cause,
                                enum node_language language);

@@ -4,8 +4,6 @@
 #include <string.h>
 
 #include "base/os/function_name.h"
-#include "finding.h"
-#include "search/campaign/known.h"
 
 const char *outcome_event_name(const struct cluster_place *place) {
     static const char *const names[] = {
@@ -58,7 +56,10 @@ static void describe_death(struct text *t, const struct outcome *f) {
 static void describe_run(const struct outcome *outcome, struct text *t) {
     switch (outcome->kind) {
     case OUTCOME_VIOLATED:
+    case OUTCOME_SUSPECT:
     case OUTCOME_STALLED: text_add(t, "%s", outcome->result.violation.text); return;
+    case OUTCOME_UNMET:
+    case OUTCOME_IMPOSSIBLE:
     case OUTCOME_UNDECIDED:
     case OUTCOME_NONDETERMINISTIC: text_add(t, "%s", outcome->result.reason); return;
     case OUTCOME_ABORTED: describe_death(t, outcome); return;
@@ -83,7 +84,7 @@ struct outcome_text outcome_describe(const struct outcome *outcome) {
     struct text t = text_begin(out.message, sizeof out.message);
     describe(outcome, &t);
     limit_append(out.message, sizeof out.message, outcome->limit);
-    text_add(&o, "%s", outcome_verdict(outcome));
+    text_add(&o, "%s", outcome_kind_name(outcome->kind));
     if (outcome->result.violation.is_found)
         text_add(&o, " %s", check_table[outcome->result.violation.check].name);
     else if (outcome->kind == OUTCOME_ABORTED && outcome->signal != 0)
@@ -98,41 +99,4 @@ const char *finding_section(const struct violation *v) {
     return v->is_found && v->check != CHECK_CONTRACT && v->check != CHECK_PANIC
                ? check_table[v->check].section
                : nullptr;
-}
-
-void finding_add_evidence(struct text *t, const struct violation *v) {
-    for (uint32_t i = 0; i < v->evidence_count; i++) {
-        text_add(t, "\n  ");
-        evidence_add_line(t, &v->evidence[i]);
-        if (v->evidence[i].packet.source != 0) text_add(t, "\n    ");
-        evidence_add_packet(t, &v->evidence[i]);
-    }
-    const struct harm_line harm = violation_harm_line(v);
-    if (harm.text[0] != 0) text_add(t, "\n  %s", harm.text);
-}
-
-void finding_relate(const struct known_list *list, const char *signature,
-                    const struct circumstances *run, const struct finding *shrunk,
-                    struct finding_known *out) {
-    struct text unmet = text_begin(out->unmet, sizeof out->unmet);
-    struct text line = text_begin(out->line, sizeof out->line);
-    known_explain(list, signature, run, &unmet);
-    const struct circumstances *runs[3] = {run};
-    size_t count = 1;
-    if (shrunk != nullptr && shrunk->shrunk_circumstances.involved != 0)
-        runs[count++] = &shrunk->shrunk_circumstances;
-    if (shrunk != nullptr && shrunk->shrunk.failure != nullptr)
-        runs[count++] = &shrunk->shrunk.failure->circumstances;
-    known_suggest(signature, runs, count, &line);
-}
-
-void finding_relate_in(const struct known_list *list, const struct outcome *outcome,
-                       const struct finding *shrunk, struct finding_known *out) {
-    char signature[OUTCOME_SIGNATURE_MAX];
-    outcome_signature(outcome, signature);
-    finding_relate(list, signature, &outcome->result.circumstances, shrunk, out);
-}
-
-bool finding_has_known_file(const struct known_list *list) {
-    return list != nullptr && list->path != nullptr;
 }

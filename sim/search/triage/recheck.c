@@ -11,12 +11,13 @@
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
+#include "later_failure.h"
 #include "outcome_text.h"
 #include "repro_command.h"
 #include "run/scenario/scenario_file.h"
 #include "search/campaign/known.h"
 #include "search/campaign/resume_file.h"
-#include "stored_finding.h"
+#include "stored_scenario.h"
 
 static const uint64_t seed_max = UINT64_MAX / 2;
 
@@ -109,7 +110,7 @@ static void report_failure(const struct common_options *o, const char *path,
     char signature[OUTCOME_SIGNATURE_MAX], command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
     outcome_signature(outcome, signature);
-    stored_finding_add_command(o, path, o->campaign.impl, &t);
+    stored_scenario_add_command(o, path, o->campaign.impl, &t);
     verdict_add(v, exit_code_of(outcome), "saved-failure",
                 "%s still fails, with %s: %s; reproduce: %s", path, signature,
                 outcome_describe(outcome).message, command);
@@ -121,8 +122,7 @@ static enum replay_outcome replay(const struct common_options *o, const char *na
     char path[PATH_MAX + NAME_MAX + 1];
     struct stat status;
     struct scenario scenario;
-    struct stored_finding stored = {
-        .scenario = &scenario, .impl = o->campaign.impl, .known = o->campaign.known};
+    static struct job_result r, later;
     snprintf(path, sizeof path, "%s/%s", o->out_dir, name);
     if (stat(path, &status) != 0) return SKIPPED;
     if (!S_ISREG(status.st_mode) || !scenario_load(path, &scenario, stderr)) {
@@ -130,13 +130,16 @@ static enum replay_outcome replay(const struct common_options *o, const char *na
                     path);
         return SKIPPED;
     }
-    bool is_done = stored_finding_replay(&stored, o);
+    const struct job job = stored_scenario_job(o, &scenario, o->campaign.impl);
+    const bool is_done = job_run(&job, &r);
+    const bool is_known = is_done && r.has_finding && known_find(job.known, &r.outcome) != nullptr;
+    if (is_done && !is_known && later_failure_follow(&job, &r, job.known, nullptr, &later))
+        r = later;
     scenario_free(&scenario);
     if (!is_done && !interrupt_signal) os_error_print("replay a saved failure");
-    if (!is_done || stored.is_ruled_out) return SKIPPED;
-    if (!stored.has_failed) return PASSED;
-    if (known_find(stored.known, &stored.outcome) != nullptr) return SKIPPED;
-    report_failure(o, path, &stored.outcome, v);
+    if (!is_done || is_known || r.play.broken != 0) return SKIPPED;
+    if (!r.has_finding) return PASSED;
+    report_failure(o, path, &r.outcome, v);
     return FAILED;
 }
 

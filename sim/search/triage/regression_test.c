@@ -11,6 +11,7 @@
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
 #include "base/os/warning.h"
+#include "later_failure.h"
 #include "node/catalog/node_name.h"
 #include "node/catalog/programs.h"
 #include "node_choice.h"
@@ -50,10 +51,11 @@ static enum exit_code parse_text(const char *source, const char *text, struct sc
 }
 
 /* After the fix there is nothing to shrink, so the recorded actions are kept as they are. */
-static enum exit_code shrink_run_file(const char *source, struct run_file *file,
-                                      struct scenario *out) {
+static enum exit_code shrink_run_file(const struct common_options *o, const char *source,
+                                      struct run_file *file, struct scenario *out) {
     struct shrink_result r;
     enum exit_code code = EXIT_UNREACHED;
+    run_file_find_end(file, o);
     file->run.budget = SHRINK_BUDGET;
     if (!shrink_and_save(&file->run, nullptr, &r)) code = EXIT_INTERNAL;
     else if (r.is_interrupted) code = EXIT_INTERRUPTED;
@@ -81,7 +83,7 @@ static enum exit_code read_finding(const struct common_options *o, const char *s
     const struct outcome_text hung = outcome_describe(&(struct outcome){.kind = OUTCOME_HUNG});
     enum exit_code code = strcmp(file.saved_run.outcome, hung.outcome) == 0
                               ? refuse_hang(o, source)
-                              : shrink_run_file(source, &file, out);
+                              : shrink_run_file(o, source, &file, out);
     run_file_close(&file);
     return code;
 }
@@ -112,14 +114,6 @@ static void make_test(const struct common_options *o, struct scenario *s) {
 
 /* ---- trying it ---- */
 
-struct test_trial {
-    const struct node_impl *impl; /* nullptr: the test was not tried. */
-    struct job_result result;
-    const char *need; /* Why a replay will skip the test; nullptr: it will not. */
-    char signature[OUTCOME_SIGNATURE_MAX]; /* Empty unless a check has failed, or a node crashed. */
-    struct reliability reliability;        /* It has no trials if it was not measured. */
-};
-
 /* Returns nullptr if the node cannot be opened. That is usual for a program, which only --node starts. */
 static const struct node_impl *open_node(const struct common_options *o, const char *source,
                                          const struct scenario *s) {
@@ -141,15 +135,23 @@ static const char *find_need(const struct scenario *s, const struct test_trial *
 
 /* A regression test that fails gets its signature and its seeds. Returns false after Ctrl-C, or with
  * os_error set. */
-static bool try_test(struct scenario *s, struct test_trial *t) {
+static bool try_test(const struct common_options *o, struct scenario *s, struct test_trial *t) {
+    static struct job_result later;
     struct job job = job_of_scenario(s, t->impl);
+    job.ignored = &o->campaign.ignored;
+    job.known = o->campaign.known;
     job.last = setup_last_seed(s);
-    fflush(stdout);
     if (!job_run(&job, &t->result)) return false;
     t->need = find_need(s, t);
     if (t->need != nullptr || !t->result.has_finding) return true;
-    outcome_signature(&t->result.outcome, t->signature);
+    const bool has_later = later_failure_follow(&job, &t->result, job.known, nullptr, &later);
+    outcome_signature(has_later ? &later.outcome : &t->result.outcome, t->signature);
     if (!scenario_is_regression_test(s)) return true;
+    /* A violation may hide the warning of its own step, so it leaves those lines as they are. */
+    if (!has_later) later.passed.count = 0;
+    known_drop_harmless(job.known, &later.passed);
+    if (has_later || t->result.outcome.kind != OUTCOME_VIOLATED)
+        kept_test_set_warnings(s, &later.passed);
     kept_test_make(s, t->signature, 1); /* Without its line, other seeds would not vary the test. */
     if (!reliability_measure(job, &t->result, &t->reliability)) return false;
     kept_test_make(s, t->signature, t->reliability.seeds);
@@ -162,7 +164,7 @@ static char *text_without_kept(const struct scenario *s) {
     struct scenario copy = *s;
     copy.statements = exit_if_null(calloc(s->statement_count + 1, sizeof s->statements[0]));
     for (size_t i = 0; i < s->statement_count; i++) copy.statements[i] = s->statements[i];
-    scenario_remove(&copy, FORM_KEPT);
+    kept_test_forget(&copy);
     char *text = exit_if_null(scenario_to_text(&copy));
     free(copy.statements);
     return text;
@@ -206,13 +208,14 @@ static bool save(const struct scenario *s, const char *path, enum store_kind kin
 
 /* Only a new measurement changes a file that exists, and only its line `kept`. A kept test belongs to
  * the user, so it has no seal, and no other command replaces it. */
-static enum exit_code try_and_save(struct scenario *s, const char *path, struct test_trial *t) {
+static enum exit_code try_and_save(const struct common_options *o, struct scenario *s,
+                                   const char *path, struct test_trial *t) {
     const enum old_file old = compare_old_file(path, s);
     if (old == OLD_DIFFERENT) {
         output_remark("%s exists, and differs; choose another name with -o FILE", path);
         return EXIT_USAGE;
     }
-    if (t->impl != nullptr && !try_test(s, t)) {
+    if (t->impl != nullptr && !try_test(o, s, t)) {
         if (interrupt_signal) return EXIT_INTERRUPTED;
         os_error_print("run the test");
         return EXIT_INTERNAL;
@@ -229,83 +232,34 @@ static enum exit_code try_and_save(struct scenario *s, const char *path, struct 
     return EXIT_PASSED;
 }
 
-/* ---- the output ---- */
-
-static void print_failure(const struct test_trial *t) {
-    const struct reliability *r = &t->reliability;
-    if (r->trials > 0 && !r->is_reliable) {
-        output_line(stdout, "  it fails now, with ", t->signature);
-        fflush(stdout);
-        warning_print("kept-test",
-                      "the test is not reliable: it fails with %u of %u other seeds, so a "
-                      "harmless change may make it pass; keep another finding of this bug too",
-                      r->failures, r->trials);
-        return;
-    }
-    output_line(stdout, "  it fails until the bug is fixed, with ", t->signature);
-    if (r->seeds > 1)
-        printf("  it fails with %u of %u other seeds, so a replay runs %u\n", r->failures,
-               r->trials, r->seeds);
-}
-
-static void print_outcome(const struct test_trial *t) {
-    fflush(stdout);
-    if (t->impl == nullptr) puts("  it was not tried; add --node to check that it fails reliably");
-    else if (t->need != nullptr)
-        warning_print("kept-test", "the test will be skipped, because it needs %s", t->need);
-    else if (!t->result.has_failed)
-        warning_print("kept-test", "the test passes on %s, which is right only if the bug is fixed",
-                      t->impl->name);
-    else if (t->signature[0] != 0) print_failure(t);
-    else if (t->result.play.outcome == PLAY_UNDECIDED)
-        warning_print("kept-test", "the test is undecided: %s", t->result.play.text);
-    else output_line(stdout, "  it fails until the bug is fixed: ", t->result.play.text);
-}
-
-/* --node would replace both builds of an upgrade. */
-static void print_command(const struct common_options *o, const char *path,
-                          const struct node_name *name) {
-    char command[OUTPUT_COMMAND_MAX];
-    struct text t = text_begin(command, sizeof command);
-    text_add_quoted(&t, o->program);
-    text_add(&t, " replay ");
-    text_add_quoted(&t, path);
-    if (o->has_node || (shared_is_meant(name->node) && name->upgrade[0] == 0)) {
-        text_add(&t, " --node ");
-        text_add_quoted(&t, o->has_node ? o->campaign.impl->name : name->node);
-    }
-    output_line(stdout, "  run it with: ", command);
-}
-
 /* The path of a library or a program depends on the machine and the build, and the project's test passes
  * it with --node. The line `node` therefore goes, unless it also names an upgrade or a state machine. */
 static enum exit_code keep(const struct common_options *o, const char *source, struct scenario *s,
-                           const char *path) {
-    static struct node_name name;
-    static struct test_trial trial;
-    trial = (struct test_trial){.impl = open_node(o, source, s)};
-    if (o->has_node && trial.impl == nullptr) return EXIT_USAGE;
-    if (!node_name_parse(setup_node(s), &name)) name.node[0] = 0;
-    bool has_more = name.upgrade[0] != 0 || name.machine[0] != 0;
+                           const char *path, struct test_trial *trial) {
+    struct node_name *name = &trial->name;
+    *trial = (struct test_trial){.impl = open_node(o, source, s)};
+    if (o->has_node && trial->impl == nullptr) return EXIT_USAGE;
+    if (!node_name_parse(setup_node(s), name)) name->node[0] = 0;
+    const bool has_more = name->upgrade[0] != 0 || name->machine[0] != 0;
     make_test(o, s);
-    if (shared_is_meant(name.node) && !has_more) scenario_remove(s, FORM_NODE);
-    enum exit_code code = try_and_save(s, path, &trial);
+    if (shared_is_meant(name->node) && !has_more) scenario_remove(s, FORM_NODE);
+    const enum exit_code code = try_and_save(o, s, path, trial);
     if (code != EXIT_PASSED) return code;
-    output_line(stdout, "kept ", path);
+    trial->is_kept = true;
     if (has_more && shared_is_meant(setup_node(s)))
-        output_line(stdout, "  these paths in its line 'node' must stay valid: ", setup_node(s));
-    print_outcome(&trial);
-    print_command(o, path, &name);
-    const bool is_undecided = !trial.result.has_died && trial.result.play.outcome == PLAY_UNDECIDED;
-    return trial.need != nullptr || is_undecided ? EXIT_UNREACHED : EXIT_PASSED;
+        snprintf(trial->paths, sizeof trial->paths, "%s", setup_node(s));
+    const bool is_undecided =
+        !trial->result.has_died && trial->result.play.outcome == PLAY_UNDECIDED;
+    return trial->need != nullptr || is_undecided ? EXIT_UNREACHED : EXIT_PASSED;
 }
 
 enum exit_code regression_test_keep(const struct common_options *o, const char *source,
-                                    const char *path) {
+                                    const char *path, struct test_trial *out) {
     struct scenario s;
+    out->is_kept = false;
     enum exit_code code = read_finding(o, source, &s);
     if (code != EXIT_PASSED) return code;
-    code = keep(o, source, &s, path);
+    code = keep(o, source, &s, path, out);
     scenario_free(&s);
     return code;
 }

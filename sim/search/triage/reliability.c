@@ -130,6 +130,8 @@ static bool confirm_trials(struct measurement *m) {
 /* An executable leaves nothing in its worker but the decoder and the originals of its clients, which are slow to start. */
 bool reliability_measure(struct job job, const struct job_result *failure,
                          struct reliability *out) {
+    job.known = nullptr;
+    job.ignored = &failure->outcome.ignored;
     struct measurement m = {job, failure, out, .work = 0};
     const bool shares_program = jobs_share_process(&job, 1);
     const bool has_run =

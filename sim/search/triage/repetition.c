@@ -15,19 +15,18 @@
 #include "outcome_text.h"
 #include "repro_command.h"
 #include "search/campaign/job.h"
+#include "test.h"
 
-/* Writes "seed 42, profile swarm". */
-static void write_origin(const struct campaign *c, uint64_t seed, char *text, size_t size) {
+void repetition_write_origin(const struct campaign *c, uint64_t seed, char *text, size_t size) {
     const bool is_trial = campaign_is_trial(c, seed);
     snprintf(text, size, "seed %" PRIu64 ", %s %s", seed, is_trial ? "the" : "profile",
              is_trial ? "trial" : profile_table[c->request.profile].name);
 }
 
 struct shrink_input repetition_input(const struct campaign *c, uint64_t seed) {
-    struct shrink_input run = {
-        .impl = c->impl, .enabled = c->enabled, .named = c->named, .known = c->known};
+    struct shrink_input run = {.impl = c->impl, .enabled = c->enabled, .known = c->known};
     char origin[80];
-    write_origin(c, seed, origin, sizeof origin);
+    repetition_write_origin(c, seed, origin, sizeof origin);
     snprintf(run.title, sizeof run.title, "A run of %s", origin);
     campaign_draw(c, seed, nullptr, &run.config, &run.choices);
     return run;
@@ -49,37 +48,18 @@ static bool make_directory(const char *path) {
            output_fail("cannot create %s: %s", made, strerror(errno));
 }
 
-/* The run has borrowed its choices and inputs from the records of this repetition. */
-static void own_records(struct saved_run *a) {
-    struct choice *items = exit_if_null(calloc(a->choices.count + 1, sizeof *items));
-    a->choices.items = memcpy(items, a->choices.items, a->choices.count * sizeof *items);
-    a->choices.capacity = a->choices.count;
-    if (a->inputs != nullptr) a->inputs = exit_if_null(strdup(a->inputs));
-}
-
-static bool save_run(struct repetition *r, enum saving saving) {
-    const struct common_options *o = r->options;
+static bool describe_saved_run(struct repetition *r) {
     struct finding *f = r->finding;
-    struct shrink_input run = repetition_input(&o->campaign, f->outcome.seed);
+    struct shrink_input run = repetition_input(&f->campaign, f->outcome.seed);
     /* The endless step of an executable is undecided, and its recording lasts until this limit. */
-    if (f->outcome.result.outcome == RUN_UNDECIDED) run.hang_seconds = o->campaign.hang_seconds;
-    const char *actions = scenario_record_text(&r->actions, &o->campaign, &f->outcome);
-    struct saved_run saved;
-    if (!make_directory(o->out_dir) ||
-        !run_record_describe(r->choices, actions, &run, &f->outcome, f->origin, &saved))
+    if (f->outcome.result.outcome == RUN_UNDECIDED) run.hang_seconds = f->campaign.hang_seconds;
+    const char *actions = scenario_record_text(&r->actions, &f->campaign, &f->outcome);
+    if (!make_directory(f->options->out_dir) ||
+        !run_record_describe(r->choices, actions, &run, &f->outcome, f->origin, &f->unsaved))
         return false;
     struct text t = text_begin(f->stem, sizeof f->stem);
-    repro_file_stem(&o->campaign, &f->outcome, &t);
-    f->unsaved = saved;
-    if (saving == SAVE_LATER) {
-        own_records(&f->unsaved);
-        return true;
-    }
-    const bool is_saved = finding_save(f);
-    free(saved.actions);
-    f->unsaved = (struct saved_run){0};
-    f->stem[0] = 0;
-    return is_saved;
+    repro_file_stem(&f->campaign, &f->outcome, &t);
+    return true;
 }
 
 /* The record of a long run takes up to 768 MiB of address space, so it is released before the run
@@ -93,13 +73,14 @@ static void drop_records(struct repetition *r) {
 /* ---- executing ---- */
 
 static bool is_of_machine(const struct outcome *f) {
-    return f->kind == OUTCOME_VIOLATED && (CHECK_OF_MACHINES >> f->result.violation.check & 1) != 0;
+    return outcome_breaks_rule(f->kind) &&
+           (CHECK_OF_MACHINES >> f->result.violation.check & 1) != 0;
 }
 
 /* A finding shows only its last actions, and the text of all others would take most of the time of a
  * message storm. A crash or a failure of a state machine may recur at any step. */
 static uint64_t first_traced_step(const struct repetition *r, const struct outcome *earlier) {
-    if (r->options->has_trace) return 0;
+    if (r->finding->options->has_trace) return 0;
     if (!earlier->result.violation.is_found || is_of_machine(earlier)) return 0;
     return earlier->result.steps > TRACE_LAST_MAX ? earlier->result.steps - TRACE_LAST_MAX : 0;
 }
@@ -108,7 +89,7 @@ static uint64_t first_traced_step(const struct repetition *r, const struct outco
 static bool execute(struct repetition *r, const struct outcome *earlier, bool may_record,
                     struct job_result *out) {
     const uint64_t seed = earlier->seed;
-    const struct campaign *c = &r->options->campaign;
+    const struct campaign *c = &r->finding->campaign;
     if (interrupt_signal) return false;
     if (may_record && c->after.range_count == 0) {
         r->choices = new_record(c);
@@ -122,7 +103,7 @@ static bool execute(struct repetition *r, const struct outcome *earlier, bool ma
         scenario_record_attach(&r->actions, repetition_input(c, seed).title, &run);
     if (!job_run(&run, out)) return false;
     out->outcome.seed = seed;
-    out->outcome.ignored = c->ignored;
+
     if (out->outcome.kills > 0)
         output_remark("seed %" PRIu64 ": the run was killed externally, and restarted", seed);
     return true;
@@ -165,7 +146,7 @@ static bool explain_unrepeated(const struct repetition *r) {
 static void add_command(const void *context, const char *program, const struct seed_list *after,
                         struct text *out) {
     const struct repetition *r = context;
-    struct campaign campaign = r->options->campaign;
+    struct campaign campaign = r->finding->campaign;
     campaign.after = *after;
     repro_command(&campaign, program, r->finding->outcome.seed, out);
 }
@@ -174,7 +155,7 @@ static void add_command(const void *context, const char *program, const struct s
  * they may agree where a user's next command does not. The printed command is therefore tried too. A
  * program starts afresh for each process anyway, and a hang would only last until its limit again. */
 static bool passes_as_command(const struct repetition *r, struct run_end *out) {
-    const struct campaign *c = &r->options->campaign;
+    const struct campaign *c = &r->finding->campaign;
     if (r->finding->outcome.kind == OUTCOME_HUNG || r->finding->outcome.kind == OUTCOME_UNDECIDED)
         return false;
     if (!shared_is_meant(c->impl->name) || node_facts(c->impl)->is_program) return false;
@@ -184,10 +165,10 @@ static bool passes_as_command(const struct repetition *r, struct run_end *out) {
 }
 
 static bool repeat_run(struct repetition *r, const struct outcome_origin *origin,
-                       enum saving saving) {
+                       bool needs_files) {
     static struct job_result again;
     struct outcome *outcome = &r->finding->outcome;
-    if (!execute(r, outcome, saving != SAVE_NOTHING, &again)) {
+    if (!execute(r, outcome, needs_files, &again)) {
         show_worker_run(r, origin);
         return explain_unrepeated(r);
     }
@@ -196,7 +177,7 @@ static bool repeat_run(struct repetition *r, const struct outcome_origin *origin
         *outcome = again.outcome;
         r->finding->description = again.description;
         struct run_end fresh;
-        if (!passes_as_command(r, &fresh)) return r->choices == nullptr || save_run(r, saving);
+        if (!passes_as_command(r, &fresh)) return r->choices == nullptr || describe_saved_run(r);
         outcome_diverge(outcome, true, &again.outcome, false);
         outcome->divergence.second = fresh;
         return true;
@@ -215,8 +196,8 @@ static void diagnose_repetition(struct repetition *r, const struct outcome_origi
     const char *signature = d->first.signature[0] != 0 ? d->first.signature : d->second.signature;
     r->divergences++;
     const struct trial_subject subject = {
-        .impl = r->options->campaign.impl,
-        .program = r->options->program,
+        .impl = r->finding->campaign.impl,
+        .program = r->finding->options->program,
         .divergence = d,
         .earlier = &origin->earlier,
         .seconds_so_far = clock_seconds() - r->start_time,
@@ -225,128 +206,124 @@ static void diagnose_repetition(struct repetition *r, const struct outcome_origi
         .add_command = add_command,
         .context = r};
     trial_process_diagnose(&subject, &r->finding->nondeterminism);
-    delay_comparison_run(&r->options->campaign, r->finding->outcome.seed,
+    delay_comparison_run(&r->finding->campaign, r->finding->outcome.seed,
                          &r->finding->nondeterminism);
 }
 
 /* The finding gets a command only if nothing suggests that it might pass. */
 static void describe_repetition(const struct repetition *r, struct finding *f) {
-    const struct campaign *c = &r->options->campaign;
+    const struct campaign *c = &r->finding->campaign;
     char command[OUTPUT_COMMAND_MAX];
     struct text again = text_begin(command, sizeof command);
-    f->profile = profile_table[campaign_kind(c, f->outcome.seed)].name;
-    f->node_options = repetition_input(c, f->outcome.seed).config.options;
-    finding_set_trace(f, tracing_of_finding(r->tracing, r->options));
-    repro_command(c, r->options->program, f->outcome.seed, &again);
+    finding_set_trace(f, tracing_of_finding(r->tracing, r->finding->options));
+    repro_command(c, r->finding->options->program, f->outcome.seed, &again);
     if (f->outcome.divergence.is_found)
         finding_set(&f->again, nondeterminism_again(&f->nondeterminism));
     else if (!again.is_cut && !f->outcome.is_unrepeated) finding_set(&f->again, command);
 }
 
-bool repetition_run(struct repetition *r, const struct outcome *outcome,
-                    const struct outcome_origin *origin, enum saving saving, struct finding *out) {
+static bool repeat_worker_run(struct repetition *r, struct finding *f, bool needs_files) {
     bool is_done = true;
-    finding_begin(out, r->options, r->options->campaign.impl, "");
-    write_origin(&r->options->campaign, outcome->seed, out->origin, sizeof out->origin);
-    out->outcome = *outcome;
-    r->finding = out;
-    if (outcome->divergence.is_found || (saving == SAVE_NOTHING && r->divergences == 0))
-        show_worker_run(r, origin);
-    else is_done = repeat_run(r, origin, saving);
+    if (f->outcome.divergence.is_found || (!needs_files && r->divergences == 0))
+        show_worker_run(r, f->worker);
+    else is_done = repeat_run(r, f->worker, needs_files);
     drop_records(r);
-    if (out->outcome.divergence.is_found) diagnose_repetition(r, origin);
-    describe_repetition(r, out);
+    if (f->outcome.divergence.is_found) diagnose_repetition(r, f->worker);
+    describe_repetition(r, f);
+    shrink_input_expect(&f->run, &f->outcome);
+    r->tracing->trace.from = 0;
+    f->worker = nullptr;
+    return is_done;
+}
+
+/* ---- other runs ---- */
+
+/* A scenario may fail without a signature. Its statement then stands for one. */
+static struct run_end end_of(const struct job *job, const struct outcome *outcome,
+                             const struct play_result *play, bool has_failed) {
+    struct run_end end = outcome_run_end(outcome, has_failed);
+    const bool has_signature = outcome->result.violation.is_found ||
+                               outcome->kind == OUTCOME_ABORTED || outcome->kind == OUTCOME_HUNG;
+    if (job->scenario != nullptr && has_failed && !has_signature)
+        snprintf(end.signature, sizeof end.signature, "%s/line-%u",
+                 outcome_kind_name(outcome->kind), job->scenario->statements[play->statement].line);
+    return end;
+}
+
+/* Only the user's scenarios have a command that runs other seeds first. */
+static bool is_of_users_scenario(const struct finding *f) {
+    return f->test != nullptr && f->test->kind == TEST_SCENARIO;
+}
+
+static void add_scenario_command(const void *finding, const char *program,
+                                 const struct seed_list *after, struct text *out) {
+    if (is_of_users_scenario(finding)) repro_scenario(finding, program, after, out);
+}
+
+static void diagnose_job(struct repetition *r, struct finding *f) {
+    /* The seeds of a failed job have had a process of their own. */
+    struct seed_list earlier = f->campaign.after;
+    for (uint64_t before = f->test != nullptr ? f->test->result->runs : 0; before > 1; before--)
+        seed_list_add(&earlier, f->outcome.seed - (before - 1));
+    const struct trial_subject subject = {
+        .impl = f->run.impl,
+        .program = f->options->program,
+        .divergence = &f->outcome.divergence,
+        .earlier = &earlier,
+        .seconds_so_far = f->test != nullptr ? f->test->result->seconds : 0,
+        .has_trials = is_of_users_scenario(f) && r->divergences++ < TRIAL_DIAGNOSES_MAX,
+        .add_command = add_scenario_command,
+        .context = f};
+    trial_process_diagnose(&subject, &f->nondeterminism);
+    finding_set(&f->again, nondeterminism_again(&f->nondeterminism));
+}
+
+static void repeat_job(struct repetition *r, struct finding *f) {
+    static struct job_result again;
+    char command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    add_scenario_command(f, f->options->program, &f->campaign.after, &t);
+    if (t.length > 0) finding_set(&f->again, command);
+    if (f->options->has_trace || r->tracing->ring == nullptr) return;
+    struct job job = f->job;
+    job.trace = &r->tracing->trace;
+    if (!job_run(&job, &again)) return;
+    const struct divergence d = {.is_found = true,
+                                 .first = end_of(&job, &f->outcome, &f->play, true),
+                                 .second =
+                                     end_of(&job, &again.outcome, &again.play, again.has_failed),
+                                 .failure_kind = f->outcome.kind};
+    const bool has_died = f->outcome.kind == OUTCOME_ABORTED || f->outcome.kind == OUTCOME_HUNG;
+    if (!(has_died && again.has_died) && !run_end_equals(&d.first, &d.second)) {
+        f->outcome.kind = OUTCOME_NONDETERMINISTIC;
+        f->outcome.divergence = d;
+        diagnose_job(r, f);
+        return;
+    }
+    f->outcome.result.violation =
+        again.outcome.result.violation; /* It has the packets of its evidence. */
+    memcpy(f->description.logs, again.description.logs, sizeof f->description.logs);
+    memcpy(f->description.log_lines, again.description.log_lines, sizeof f->description.log_lines);
+    finding_set_trace(f, r->tracing->ring);
+}
+
+bool repetition_run(struct repetition *r, struct finding *f, bool needs_files) {
+    bool is_done = true;
+    r->finding = f;
+    if (f->is_of_seed) is_done = repeat_worker_run(r, f, needs_files);
+    else repeat_job(r, f);
     r->finding = nullptr;
     return is_done;
 }
 
 void repetition_free(struct repetition *r) { finding_table_free(&r->diagnosed); }
 
-/* ---- scenarios ---- */
-
-/* A scenario may fail without a signature. Its statement then stands for one. */
-static struct run_end end_of(const struct job *job, const struct job_result *r) {
-    struct run_end end = outcome_run_end(&r->outcome, r->has_failed);
-    if (job->scenario != nullptr && r->has_failed && !r->has_died &&
-        r->play.outcome != PLAY_VIOLATED)
-        snprintf(end.signature, sizeof end.signature, "%s/line-%u", scenario_outcome(r),
-                 job->scenario->statements[r->play.statement].line);
-    return end;
-}
-
-struct failed_scenario {
-    const struct common_options *options;
-    const struct scenario_report *report;
-};
-
-static void add_scenario_command(const void *context, const char *program,
-                                 const struct seed_list *after, struct text *out) {
-    const struct failed_scenario *failed = context;
-    repro_scenario(failed->options, failed->report, program, after, out);
-}
-
-static void diagnose_scenario(const struct common_options *o, const struct divergence *divergence,
-                              struct scenario_report *report) {
-    static struct nondeterminism nondeterminism;
-    static uint32_t diagnoses;
-    const struct job_result *failure = report->result->failure;
-    /* The seeds of a failed job have had a process of their own. */
-    struct seed_list earlier = o->campaign.after;
-    for (uint64_t before = failure->runs; before > 1; before--)
-        seed_list_add(&earlier, failure->seed - (before - 1));
-    const struct trial_subject subject = {.impl = report->job->impl,
-                                          .program = o->program,
-                                          .divergence = divergence,
-                                          .earlier = &earlier,
-                                          .seconds_so_far = report->result->seconds,
-                                          .has_trials = diagnoses++ < TRIAL_DIAGNOSES_MAX,
-                                          .add_command = add_scenario_command,
-                                          .context = &(struct failed_scenario){o, report}};
-    trial_process_diagnose(&subject, &nondeterminism);
-    report->nondeterminism = &nondeterminism;
-    report->report_command = nullptr;
-    report->again = nondeterminism_again(&nondeterminism);
-}
-
-void repetition_of_scenario(const struct common_options *o, struct tracing *tracing,
-                            struct scenario_report *report) {
-    static char command[OUTPUT_COMMAND_MAX];
-    static struct job_result again;
-    const struct job_result *failure = report->result->failure;
-    struct text t = text_begin(command, sizeof command);
-    repro_scenario(o, report, o->program, &o->campaign.after, &t);
-    report->again = command;
-    report->report_command = repro_scenario_report(o, report);
-    report->logs = failure->description.logs;
-    if (o->has_trace || tracing->ring == nullptr) return;
-
-    struct job one = *report->job;
-    one.first = one.last = failure->seed;
-    one.trace = &tracing->trace;
-    one.is_quiet = true;
-    if (!job_run(&one, &again)) return;
-    const struct divergence d = {.is_found = true,
-                                 .first = end_of(&one, failure),
-                                 .second = end_of(&one, &again),
-                                 .failure_kind =
-                                     job_has_stalled(failure) ? OUTCOME_STALLED : OUTCOME_VIOLATED};
-    if (!(failure->has_died && again.has_died) && !run_end_equals(&d.first, &d.second)) {
-        diagnose_scenario(o, &d, report);
-        return;
-    }
-    report->logs = again.description.logs;
-    report->log_lines = again.description.log_lines;
-    again.play.violation.harm = failure->play.violation.harm;
-    report->traced = &again.play.violation;
-    report->trace = tracing->ring;
-}
-
 /* ---- a trial ---- */
 
 void repetition_serve_job(const struct job *job, struct trial_memory *memory) {
     static struct job_result result;
     if (!job_run(job, &result)) return;
-    const struct run_end end = end_of(job, &result);
+    const struct run_end end = end_of(job, &result.outcome, &result.play, result.has_failed);
     memory->result =
         (struct trial_result){.has_run = result.seed == job->first, .first = end, .second = end};
     memory->is_done = true;

@@ -8,6 +8,7 @@
 #include "node/catalog/node_mixed.h"
 #include "node/catalog/node_name.h"
 #include "node/catalog/node_pair.h"
+#include "test.h"
 
 /* ---- options ---- */
 
@@ -62,9 +63,8 @@ void repro_add_checks(const struct campaign *c, struct text *out) {
     add_check_names(named & ~first, ",", out);
 }
 
-static void add_ignored(const struct campaign *c, struct text *out) {
-    for (const struct ignored_signature *s = c->ignored.items;
-         s < c->ignored.items + c->ignored.count; s++) {
+static void add_ignored_list(const struct ignored *list, struct text *out) {
+    for (const struct ignored_signature *s = list->items; s < list->items + list->count; s++) {
         text_add(out, s->message == IGNORED_OUTSIDE_PAPER ? " --check paper" : " --ignore ");
         if (s->message != IGNORED_OUTSIDE_PAPER) ignored_add_signature(out, *s);
     }
@@ -77,9 +77,10 @@ static void add_overrides(const struct campaign *c, struct text *out) {
     option_values_print(&c->option_overrides, " --set ", out);
 }
 
-void repro_add_relaxations(const struct common_options *o, struct text *out) {
+void repro_add_relaxations(const struct common_options *o, const struct ignored *ignored,
+                           struct text *out) {
     if (o->observe != OBSERVE_ALL) text_add(out, " --level %u", o->observe - OBSERVE_CALLS);
-    add_ignored(&o->campaign, out);
+    add_ignored_list(ignored, out);
 }
 
 /* The order must not change, because the name of the list of --recheck is a hash of this text. */
@@ -90,26 +91,35 @@ void repro_add_options(const struct campaign *c, struct text *out) {
     add_profile(c, out);
     repro_add_node(c->impl, out);
     repro_add_checks(c, out);
-    add_ignored(c, out);
+    add_ignored_list(&c->ignored, out);
     add_overrides(c, out);
     if (c->check_determinism) text_add(out, " --check-determinism");
     if (c->hang_seconds != CAMPAIGN_HANG_SECONDS)
         text_add(out, " --hang-after %us", c->hang_seconds);
 }
 
-/* The paths of libraries are left out, because they differ between machines. */
-char *repro_sampling(const struct campaign *c) {
+static void add_unusual_request(const struct campaign *c, struct text *out) {
     const struct profile_request usual = PROFILE_REQUEST_DEFAULT;
     const struct profile_request *given = &c->request;
+    if (given->nodes_min != usual.nodes_min || given->nodes_max != usual.nodes_max)
+        add_nodes(c, out);
+    if (given->steps_min != usual.steps_min || given->steps != usual.steps) add_steps(c, out);
+    if (given->profile != usual.profile) add_profile(c, out);
+}
+
+void repro_add_selection(const struct campaign *c, struct text *out) {
+    add_unusual_request(c, out);
+    add_overrides(c, out);
+}
+
+/* The paths of libraries are left out, because they differ between machines. */
+char *repro_sampling(const struct campaign *c) {
     char options[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(options, sizeof options);
     add_after(c, &t);
-    if (given->nodes_min != usual.nodes_min || given->nodes_max != usual.nodes_max)
-        add_nodes(c, &t);
-    if (given->steps_min != usual.steps_min || given->steps != usual.steps) add_steps(c, &t);
-    if (given->profile != usual.profile) add_profile(c, &t);
+    add_unusual_request(c, &t);
     repro_add_checks(c, &t);
-    add_ignored(c, &t);
+    add_ignored_list(&c->ignored, &t);
     add_overrides(c, &t);
     if (node_has(c->impl, HAS_TWO_BUILDS)) text_add(&t, " --upgrade");
     return exit_if_null(strdup(options + strspn(options, " ")));
@@ -183,43 +193,42 @@ static void add_option(struct text *out, const char *name, const char *value) {
 }
 
 /* Adds the file, and the options that `replay` and `report` have in common. */
-static void add_scenario(const struct common_options *o, const struct scenario_report *report,
-                         struct text *out) {
-    const struct job *job = report->job;
-    text_add_quoted(out, report->path);
+static void add_scenario(const struct finding *f, struct text *out) {
+    const struct common_options *o = f->options;
+    const struct job *job = f->test->job;
+    text_add_quoted(out, f->test->path);
     if (o->has_node) {
         add_option(out, "node", job->impl->name);
     } else {
         add_option(out, "machine", o->machine);
         add_option(out, "model", o->model);
     }
-    if (o->has_seeds || job->first != job->last)
-        text_add(out, " --seed %" PRIu64, report->result->failure->seed);
+    if (o->has_seeds || job->first != job->last) text_add(out, " --seed %" PRIu64, f->outcome.seed);
 }
 
-void repro_scenario(const struct common_options *o, const struct scenario_report *report,
-                    const char *program, const struct seed_list *after, struct text *out) {
-    const struct job *job = report->job;
+void repro_scenario(const struct finding *f, const char *program, const struct seed_list *after,
+                    struct text *out) {
+    const struct job *job = f->test->job;
     text_add_quoted(out, program);
     text_add(out, " replay ");
-    add_scenario(o, report, out);
+    add_scenario(f, out);
     if (after->range_count > 0) text_add(out, " --after ");
     seed_list_print(after, out);
-    repro_add_checks(&o->campaign, out);
-    repro_add_relaxations(o, out);
+    repro_add_checks(&f->campaign, out);
+    repro_add_relaxations(f->options, &f->outcome.ignored, out);
     if (job->verdict == JOB_PASSED) text_add(out, " --expect pass");
     if (job->verdict == JOB_VIOLATED) text_add(out, " --expect %s", check_table[job->check].name);
 }
 
-const char *repro_scenario_report(const struct common_options *o,
-                                  const struct scenario_report *report) {
+const char *repro_scenario_report(const struct finding *f) {
     static char command[OUTPUT_COMMAND_MAX];
+    const struct common_options *o = f->options;
     struct text t = text_begin(command, sizeof command);
-    repro_add_relaxations(o, &t);
-    if (t.length > 0 || o->campaign.after.range_count > 0) return nullptr;
+    if (o->observe != OBSERVE_ALL || o->campaign.after.range_count > 0) return nullptr;
     text_add_quoted(&t, o->program);
     text_add(&t, " report ");
-    add_scenario(o, report, &t);
+    add_scenario(f, &t);
     repro_add_checks(&o->campaign, &t);
+    add_ignored_list(&f->outcome.ignored, &t);
     return t.is_cut ? nullptr : command;
 }

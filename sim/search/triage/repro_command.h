@@ -4,16 +4,21 @@
 
 #include "base/common/text.h"
 #include "common_options.h"
-#include "scenario_outcome.h"
+#include "finding.h"
 
 /* Adds the options that reproduce any seed of the campaign, each after a space. */
 void repro_add_options(const struct campaign *campaign, struct text *out);
 /* Adds those of them that name the code under test. */
 void repro_add_node(const struct node_impl *impl, struct text *out);
+/* Adds those that select its runs, and are not the default. */
+void repro_add_selection(const struct campaign *campaign, struct text *out);
+
 /* Adds --check, unless all checks are enabled. */
 void repro_add_checks(const struct campaign *campaign, struct text *out);
-/* Adds --level, if it lowers the level, and each --ignore. */
-void repro_add_relaxations(const struct common_options *o, struct text *out);
+/* Adds --level, if it lowers the level, and --ignore for each of those signatures. */
+
+void repro_add_relaxations(const struct common_options *o, const struct ignored *ignored,
+                           struct text *out);
 
 /* Adds the command that reproduces this seed: `program` as it was typed, quoted for a shell, with
  * every option that affects the result. */
@@ -38,11 +43,10 @@ void repro_file_stem(const struct campaign *campaign, const struct outcome *outc
 char *repro_sampling(const struct campaign *campaign);
 
 /* Adds the command that replays the failed seed of a scenario after those seeds. */
-void repro_scenario(const struct common_options *o, const struct scenario_report *report,
-                    const char *program, const struct seed_list *after, struct text *out);
+void repro_scenario(const struct finding *f, const char *program, const struct seed_list *after,
+                    struct text *out);
 /* Returns the command that writes its HTML report, which is valid until the next call, or nullptr if the
  * run depends on an option that `report` does not have. */
-const char *repro_scenario_report(const struct common_options *o,
-                                  const struct scenario_report *report);
+const char *repro_scenario_report(const struct finding *f);
 
 #endif

@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "later_failure.h"
 #include "node_choice.h"
+#include "run/scenario/check_list.h"
 #include "run/scenario/file_list.h"
 #include "run/scenario/saved_run_source.h"
 #include "run/scenario/scenario_file.h"
@@ -19,7 +21,7 @@ bool run_file_use_scenario(const struct common_options *o, const char *path,
                                  .scenario = scenario,
                                  .seed = o->has_seeds ? o->campaign.first : setup_seed(scenario),
                                  .enabled = o->campaign.enabled,
-                                 .named = o->campaign.named,
+
                                  .workers = o->shrink_workers};
     return impl != nullptr;
 }
@@ -32,7 +34,7 @@ static bool read_actions(struct run_file *file, const char *path) {
     if (errors.count > 0)
         output_remark("%s: its actions, line %u: %s", path, errors.items[0].line,
                       errors.items[0].text);
-    if (source != SAVED_RUN_CHOICES)
+    if (strcmp(a->build, saved_run_present_build(a, file->run.impl)) != 0)
         output_remark("%s was saved by build %s, this is %s: %s", path, a->build,
                       saved_run_present_build(a, file->run.impl),
                       source == SAVED_RUN_ACTIONS
@@ -50,15 +52,6 @@ const char *run_file_draw_input(const struct run_file *file, struct choice_list 
     return input_draw(&input, file->run.impl, record, config, choices);
 }
 
-/* A run that was saved as a violation expects one, whether its harm was shown or its rule was named. */
-static check_set check_of_violation(const struct saved_run *a) {
-    static const char kind[] = "violation ";
-    enum check_id check;
-    const bool is_violation = strncmp(a->outcome, kind, strlen(kind)) == 0 &&
-                              check_find(a->outcome + strlen(kind), &check);
-    return is_violation ? check_bit(check) : 0;
-}
-
 static bool open_saved_run(struct run_file *file, const struct common_options *o,
                            const char *path) {
     struct saved_run *a = &file->saved_run;
@@ -69,11 +62,15 @@ static bool open_saved_run(struct run_file *file, const struct common_options *o
     if (run->impl == nullptr) return false;
     run->reference = shrink_reference_for(run->impl);
     run->enabled = o->has_checks ? o->campaign.enabled : a->enabled;
-    run->named = o->campaign.named | check_of_violation(a);
+
     run->config = a->config;
     run->workers = o->shrink_workers;
     snprintf(run->title, sizeof run->title, "A run of %s", a->is_bytes ? "the fuzzer" : a->origin);
     if (read_actions(file, path)) {
+        if (o->has_checks) {
+            scenario_remove(&file->scenario, FORM_CHECK);
+            scenario_remove(&file->scenario, FORM_CHECK_NOT);
+        }
         run->scenario = &file->scenario;
         run->seed = setup_seed(&file->scenario);
     } else if (a->is_bytes) {
@@ -92,6 +89,39 @@ bool run_file_open(struct run_file *file, const struct common_options *o, const 
                                      : open_saved_run(file, o, path);
     if (!is_open) run_file_close(file);
     return is_open;
+}
+
+static void ignore_in_file(struct run_file *file, const struct ignored *more) {
+    if (file->run.scenario != nullptr) check_list_ignore_all(&file->scenario, more);
+    else ignored_join(&file->run.config.ignored, more);
+}
+
+void run_file_relax(struct run_file *file, const struct common_options *o) {
+    struct job job = shrink_input_job(&file->run);
+    job.ignored = &o->campaign.ignored;
+    const struct ignored ignored = job_find_ignored(job, o->campaign.known);
+    file->is_relaxed = ignored.count > file->run.config.ignored.count;
+    file->run.known = o->campaign.known;
+    ignore_in_file(file, &ignored);
+}
+
+bool run_file_may_continue(const struct run_file *file) {
+    return file->is_scenario
+               ? scenario_find(&file->scenario, FORM_VIOLATION) == nullptr
+               : file->run.scenario != nullptr && saved_run_has_only_actions(&file->saved_run);
+}
+
+void run_file_find_end(struct run_file *file, const struct common_options *o) {
+    static struct job_result first, end;
+    run_file_relax(file, o);
+    struct job job = shrink_input_job(&file->run);
+    job.named = o->campaign.named;
+    job.screens_stalls = true; /* Only a warning matters here. */
+    if (!run_file_may_continue(file) || !job_run(&job, &first)) return;
+    if (known_find(o->campaign.known, &first.outcome) != nullptr) return;
+    file->run.passes_warnings =
+        later_failure_follow(&job, &first, o->campaign.known, nullptr, &end);
+    if (file->run.passes_warnings) ignore_in_file(file, &end.outcome.ignored);
 }
 
 void run_file_close(struct run_file *file) {

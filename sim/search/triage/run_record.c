@@ -1,6 +1,7 @@
 /* run_record.c - builds a saved run from a finding, and the records of its choices and actions. */
 #include "run_record.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/os/shared_memory.h"
@@ -10,6 +11,7 @@
 #include "run/scenario/check_list.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
+#include "run/scenario/setup.h"
 #include "shrink_progress.h"
 
 /* ---- choices ---- */
@@ -132,24 +134,40 @@ static char *record_actions(struct shrink_input run, const struct outcome *outco
 
 /* ---- the saved run ---- */
 
+static struct saved_run describe_end(const struct shrink_input *run, const struct outcome *outcome,
+                                     const char *origin) {
+    struct saved_run a = {.enabled = run->enabled,
+                          .config = run->config,
+                          .at_step = outcome->result.steps,
+                          .digest = outcome->result.digest};
+    const struct outcome_text text = outcome_describe(outcome);
+    snprintf(a.build, sizeof a.build, "%s", node_build_id(run->impl));
+    snprintf(a.node, sizeof a.node, "%s", run->impl->name);
+    snprintf(a.origin, sizeof a.origin, "%s", origin);
+    snprintf(a.outcome, sizeof a.outcome, "%s", text.outcome);
+    struct text message = text_begin(a.text, sizeof a.text);
+    text_add(&message, "%s", text.message);
+    return a;
+}
+
 bool run_record_describe(const struct choice_list *record, const char *actions,
                          const struct shrink_input *run, const struct outcome *outcome,
                          const char *origin, struct saved_run *out) {
-    *out = (struct saved_run){.enabled = run->enabled,
-                              .config = run->config,
-                              .choices = *record,
-                              .at_step = outcome->result.steps,
-                              .digest = outcome->result.digest};
     if (record->count > record->capacity)
         return output_fail("cannot save the run: too many choices");
+    *out = describe_end(run, outcome, origin);
+    struct choice *items = exit_if_null(calloc(record->count + 1, sizeof *items));
+    out->choices.items = memcpy(items, record->items, record->count * sizeof *items);
+    out->choices.count = out->choices.capacity = record->count;
     out->actions = actions != nullptr ? strdup(actions) : record_actions(*run, outcome);
-    out->inputs = real_inputs_list();
-    struct outcome_text text = outcome_describe(outcome);
-    snprintf(out->build, sizeof out->build, "%s", node_build_id(run->impl));
-    snprintf(out->node, sizeof out->node, "%s", run->impl->name);
-    snprintf(out->origin, sizeof out->origin, "%s", origin);
-    snprintf(out->outcome, sizeof out->outcome, "%s", text.outcome);
-    struct text message = text_begin(out->text, sizeof out->text);
-    text_add(&message, "%s", text.message);
+    const char *inputs = real_inputs_list();
+    out->inputs = inputs != nullptr ? exit_if_null(strdup(inputs)) : nullptr;
     return true;
+}
+
+void run_record_describe_actions(const struct shrink_input *run, const struct outcome *outcome,
+                                 const char *origin, struct saved_run *out) {
+    *out = describe_end(run, outcome, origin);
+    out->config = setup_read(run->scenario, run->seed).settings.config;
+    out->actions = exit_if_null(scenario_to_text(run->scenario));
 }

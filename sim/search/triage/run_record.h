@@ -29,12 +29,16 @@ const char *scenario_record_text(const struct scenario_record *a, const struct c
 /* Leaves it empty. */
 void scenario_record_free(struct scenario_record *a);
 
-/* Fills a saved run, which borrows the record. If `actions` is nullptr, they are taken from `run`, which
- * is the same run without a record. The caller frees out->actions. Returns false, after printing why,
+/* Fills a saved run, which the caller frees. If `actions` is nullptr, they are taken from `run`, which
+ * is the same run without a record.  Returns false, after printing why,
  * if the record is incomplete. */
 [[nodiscard]] bool run_record_describe(const struct choice_list *record, const char *actions,
                                        const struct shrink_input *run,
                                        const struct outcome *outcome, const char *origin,
                                        struct saved_run *out);
+
+/* The same for the run of a scenario, which has no choices. */
+void run_record_describe_actions(const struct shrink_input *run, const struct outcome *outcome,
+                                 const char *origin, struct saved_run *out);
 
 #endif

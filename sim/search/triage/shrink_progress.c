@@ -64,7 +64,7 @@ static void on_progress(void *context, const struct shrink_result *r) {
 
 static void print_problem(const struct shrink_input *input, const struct shrink_result *r) {
     const char *assertion = r->state->progress.crash.assertion;
-    if (input->is_unshrunk && !r->has_died) return;
+    if (input->further != nullptr && !r->has_died) return;
     if (r->has_died) /* The best text so far remains valid. */
         output_remark("the shrinker crashed: %s", assertion[0] != 0 ? assertion : "unknown cause");
     else if (r->text == nullptr && r->is_interrupted && !interrupt_is_external())

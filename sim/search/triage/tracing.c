@@ -5,13 +5,9 @@
 #include <unistd.h>
 
 #include "base/os/shared_memory.h"
+#include "printer.h"
 
 constexpr int LAST_OF_FINDING = 20;
-
-static enum trace_format format_of(const struct common_options *o) {
-    if (o->format == OUTPUT_JSON) return TRACE_JSON;
-    return output_has_color(stdout) ? TRACE_COLOR : TRACE_TEXT;
-}
 
 static struct trace_ring *make_ring(uint32_t capacity) {
     struct trace_ring *ring = shared_memory_new(trace_ring_size(capacity));
@@ -29,7 +25,7 @@ static FILE *open_stdout(void) {
 void tracing_begin(struct tracing *t, const struct common_options *o) {
     *t = (struct tracing){0};
     trace_begin(&t->trace);
-    t->trace.format = format_of(o);
+    t->trace.format = o->printer->trace_format;
     t->trace.until = o->trace_until;
     t->trace.nodes = o->trace_nodes;
     t->trace.has_logs = o->trace_logs;
@@ -45,7 +41,9 @@ void tracing_begin(struct tracing *t, const struct common_options *o) {
 void tracing_end(struct tracing *t, const struct common_options *o) {
     if (t->trace.out != nullptr) fclose(t->trace.out);
     t->trace.out = nullptr;
-    if (o->has_trace && t->ring != nullptr) trace_ring_print(t->ring, stdout);
+    if (!o->has_trace || t->ring == nullptr) return;
+    trace_ring_print(t->ring, stdout);
+    t->ring->count = 0;
 }
 
 const struct trace_ring *tracing_of_finding(const struct tracing *t,

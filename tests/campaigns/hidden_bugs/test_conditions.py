@@ -12,7 +12,7 @@ def accept(clauses):
     Path("known.txt").write_text(f"promise-durable/* | an old bug | {clauses}\n")
 
 
-@pytest.mark.parametrize("rate", ["", "rate 0/5000", "rate 5/5000"])
+@pytest.mark.parametrize("rate", ["", "rate 0/5000", "rate 5/5000", "rate 500/1000"])
 def test_a_condition_that_held_by_accident_accepts_nothing(sim, rate):
     accept(f"when voters=5 | {rate}")
     text = sim.run(CAMPAIGN, 1).text
@@ -28,20 +28,20 @@ def test_a_merge_keeps_that_finding(sim):
 
 @pytest.mark.parametrize("clauses", [
     pytest.param("when voters<=5", id="the shrunk run meets it"),
-    pytest.param("when steps>=1", id="a scenario leaves out the setting"),
-    pytest.param("when voters=5 | rate 500/1000", id="a frequent entry")])
+    pytest.param("when steps>=1", id="a scenario leaves out the setting")])
 def test_a_known_run_passes_and_leaves_no_scenario(sim, clauses):
     accept(clauses)
     assert sim.json(CAMPAIGN).summary["known"] > 0
     assert not list(Path().rglob("*.scn"))
 
 
-def test_no_shrink_reports_the_omitted_test(sim):
-    accept("when voters=5")
-    assert "may have met the conditions of line 1 (seed " in sim.run(f"{CAMPAIGN} --no-shrink").text
+@pytest.mark.parametrize("rate", ["", "rate 0/5000"])
+def test_no_shrink_does_not_omit_the_test(sim, rate):
+    accept(f"when voters=5 | {rate}")
+    assert "but its shrunk run does not" in sim.run(f"{CAMPAIGN} --no-shrink", 1).text
 
 
-@pytest.mark.parametrize("conditions, status", [("voters=5", 1), ("voters<=5", 0), ("steps>=1", 0), ("voters=5 | rate 500/1000", 0)])
+@pytest.mark.parametrize("conditions, status", [("voters=5", 1), ("voters<=5", 0), ("steps>=1", 0), ("voters=5 | rate 500/1000", 1)])
 def test_a_merge_tests_the_conditions_as_a_campaign_does(sim, conditions, status):
     accept(f"when {conditions}")
     sim.run(CAMPAIGN.replace("--known known.txt", "--keep-going --format json >shard.json"), 1)
@@ -65,25 +65,16 @@ def test_a_merge_rejects_a_new_bug_with_the_signature_of_a_known_one(sim, seed):
         assert "known-conditions" in [error["kind"] for error in result.records("error")]
 
 
-def test_a_merge_warns_if_no_shard_has_shrunk_an_accepted_run(sim):
+def test_a_merge_is_inconclusive_if_no_shard_has_shrunk_an_accepted_run(sim):
     accept("when voters=5")
     sim.run(CAMPAIGN.replace("--known known.txt", "--keep-going --no-shrink --format json >shard.json"), 1)
-    assert "warning: known.txt:1: no shard has shrunk a run" in sim.run("merge shard.json --known known.txt").out
-    sim.run("merge shard.json --known known.txt --warnings-as-errors", 3)
+    assert "known.txt:1: no shard has shrunk a run" in sim.run("merge shard.json --known known.txt", 3).err
 
 
 def test_a_merge_names_the_runs_that_it_cannot_test(sim):
     accept("when voters<=5")
     sim.run(CAMPAIGN.replace("--known known.txt", "--keep-going --format json >shard.json"), 1)
     assert "by accident" in sim.run("merge shard.json --known known.txt").out
-
-
-def test_a_merge_keeps_the_note_of_a_shard_that_has_tested_nothing(sim):
-    accept("when voters=5")
-    for shard in (1, 2):
-        sim.run(f"{CAMPAIGN} --no-shrink --shard {shard}/2 --format json >{shard}.json")
-    notes = sim.json("merge 1.json 2.json").summary["notes"]
-    assert [note[:8] for note in notes if "by accident" in note] == ["shard 1:", "shard 2:"]
 
 
 def test_a_suggested_entry_accepts_its_seed_and_its_scenario(sim):

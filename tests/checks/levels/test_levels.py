@@ -1,6 +1,7 @@
 """--level lowers what the checks see of the built-in core."""
 
 import pytest
+from support.simulator import status_of
 
 
 @pytest.mark.parametrize("level", [0, 1, 2])
@@ -34,7 +35,7 @@ def test_a_level_finds_a_mutant_by_a_rule_that_is_on(sim, level, mutant, signatu
     result = sim.json(f"run {options} --seed {sim.search(options, signature, mean)['seed']}", 1)
     assert result.finding["check"] not in result.summary["checks_off"]
     assert result.finding["signature"] not in result.summary["signatures_off"]
-    sim.run(f"replay {result.finding['artefact']}", 1)
+    sim.run(f"replay {result.finding['artefact']}", status_of(result.finding))
     sim.still_fails(result.finding["scenario"])
 
 

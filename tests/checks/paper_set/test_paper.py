@@ -31,7 +31,7 @@ def test_replay_and_check_node_pass_a_safe_design(sim):
 def test_decoded_messages_show_only_what_the_paper_forbids(sim, template):
     template("server.py", 'self.vote in ("", peer) and (last_term, length) >= (self.log[-1][0], len(self.log))', 'self.vote in ("", peer)')
     replay = f"replay $ROOT/tests/executables/messages/failover.scn {SERVER}"
-    assert "explain leader-completeness/grants-stale-log" in sim.run(replay, 1).out
+    assert "suspect leader-completeness/grants-stale-log" in sim.run(replay, 1).out
     assert "explain leader-completeness/leads-without-entry" in sim.run(f"{replay} {PAPER}", 1).out
 
 

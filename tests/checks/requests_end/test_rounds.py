@@ -12,7 +12,8 @@ import pytest
     ("returns", "forgets_commands", "n1 has not replied to a command"),
 ])
 def test_a_missing_reply_is_reported(sim, scenario, node, message):
-    assert message in sim.run(f"replay {scenario}.scn --node ./{node}.so --seeds 1..3", 1).out
+    """Only a node that has declared that its requests end breaks a promise."""
+    assert message in sim.run(f"replay {scenario}.scn --node ./{node}.so --seeds 1..3", 3 if node == "answers_last" else 1).out
 
 
 @pytest.mark.parametrize("scenario, node", [

@@ -11,7 +11,7 @@ OLD_ENTRIES = ("mode manual\ntimeout n1\nsettle\n" + "".join(f'propose n1 "x={i}
 
 def test_the_conformance_tests_accept_a_first_leader_only_with_durable_votes(sim: Simulator) -> None:
     sim.run("check-node ./first_leader.so")
-    out = sim.run("check-node ./first_leader_forgets_votes.so", 3).out
+    out = sim.run("check-node ./first_leader_forgets_votes.so", 1).out
     assert out.count("--ignore") == out.count("if your design makes this step safe, run with --ignore"), "it names a safe design"
 
 

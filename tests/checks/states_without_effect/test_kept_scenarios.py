@@ -8,13 +8,13 @@ OLD_COMMENT = "# Faults needed: none."
 def test_a_test_of_that_time_that_ends_at_the_commit_waits_for_the_deadline(sim):
     sim.run("replay removal.scn --node ./never_hands_over.so")
     sim.shell(f"sed -i '1a {OLD_COMMENT}' removal.scn")
-    assert "is still leader" in sim.run("replay removal.scn --node ./never_hands_over.so", 1).text
+    assert "is still leader" in sim.run("replay removal.scn --node ./never_hands_over.so", 3).text
     sim.run("replay removal.scn --node ./hand_over.so")
 
 
 @pytest.mark.parametrize("check, version, status", [
     ("vote-once", "0.7.0", 3), ("vote-once", "0.8.0", 0), ("vote-once", "0.10.0", 0), ("vote-once", "1.0.0", 0),
-    ("configuration", "0.8.0", 1)])
+    ("configuration", "0.8.0", 3)])
 def test_a_newer_test_waits_only_if_it_was_kept_for_that_check(sim, check, version, status):
     sim.shell(f"sed -i '1a kept \"{check}\" by {version}' removal.scn")
     sim.run("replay removal.scn --node ./never_hands_over.so", status)

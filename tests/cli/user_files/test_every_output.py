@@ -48,11 +48,12 @@ def report(name, covers):
 
 EVENTS = "report_events.c:save_events"
 OUTPUTS = [
-    Output("run --junit, STORE_JUNIT, junit.c:junit_end", f"run {SEEDS} --junit mine"),
+    Output("run --junit, STORE_JUNIT, junit.c:junit_save", f"run {SEEDS} --junit mine"),
     Output("replay, replay --junit", "replay passes.scn --junit mine"),
     Output("replay --junit", "replay raftsim-out/*.run --junit mine", setup=f"raftsim {FINDS} --no-shrink"),
     Output("merge --junit", "merge shard.json --junit mine", setup=f"raftsim run {SEEDS} --format json >shard.json"),
     Output("fuzz --junit", "fuzz --junit mine"),
+    Output("check-node --junit", "check-node naive --junit mine"),
     Output("lab --junit", "lab --junit mine"),
     Output("line-coverage --junit", "line-coverage --junit mine"),
     Output("run --export, STORE_EXPORT", "run --seed 1 --export mine"),
@@ -95,7 +96,7 @@ OUTPUTS = [
     repeated("run, STORE_SCENARIO", FINDS, "raftsim-out/*.scn"),
     repeated("STORE_SAVED_RUN, saved_run.c:saved_run_save", FINDS, "raftsim-out/*.run"),
     repeated("run", FINDS, "raftsim-out/*.html"),
-    repeated("finding.c:save_scenario", f"{FINDS} --base hosted:raft", "raftsim-out/hosted*.scn"),
+    repeated("finding_files.c:save_shrunk_scenario", f"{FINDS} --base hosted:raft", "raftsim-out/hosted*.scn"),
     repeated("STORE_SUMMARY, campaign_record.c:campaign_record_save", f"run {SEEDS}", "raftsim-out/campaign.summary",
              status=0, takes="", setup="mkdir raftsim-out"),
     repeated("run --recheck, lab --recheck, line-coverage --recheck, recheck.c:recheck_end", f"{FINDS} --no-shrink --recheck",
@@ -103,13 +104,13 @@ OUTPUTS = [
     repeated("benchmark_file.c:save_benchmark_run", SLOWER, "raftsim-out/*-slow-recovery.scn", 0),
     repeated("check-node, check-node --out, node_suite.c:node_test_save", "check-node hosted:E03 -j 1", "raftsim-out/*.scn", 3),
     repeated("idle_test.c:add_replay", "check-node ./grows.so -j 1", "raftsim-out/idle-cluster.scn", 0),
-    repeated("stored_finding.c:stored_finding_report", "check-node ./dies_of_streak.so -j 1", "raftsim-out/check-*.scn"),
-    repeated("explore, explore --out, counterexample.c:counterexample_save", EXPLORES, "raftsim-out/*[!k].scn"),
-    repeated("explore", EXPLORES, "raftsim-out/*-shrunk.scn"),
-    repeated("merge, merge --out, merge_session.c:show_group", "merge shard.json", "raftsim-out/*.scn", setup=SHARD),
+    repeated("finding_files.c:save_as_scenario", "check-node ./dies_of_streak.so -j 1", "raftsim-out/check-*.scn"),
+    repeated("explore, explore --out, counterexample.c:counterexample_save", EXPLORES, "raftsim-out/*-vote-once.scn"),
+    repeated("explore", EXPLORES, "raftsim-out/*-election-safety.scn"),
+    repeated("merge, merge --out, shard_merge.c:report_groups", "merge shard.json", "raftsim-out/*.scn", setup=SHARD),
     repeated("merge", "merge shard.json", "raftsim-out/merged.html", takes="raftsim-out/merged-2.html", setup=SHARD),
-    repeated("fuzz, fuzz --out, fuzz_finding.c:save_actions", FUZZES, "raftsim-out/*.scn", setup=FUZZER),
-    Output("fuzz", FUZZES, "raftsim-out/hosted_P07-fuzz-vote-once.html", 1, FUZZER, "raftsim-out/*-2.html"),
+    repeated("fuzz, fuzz --out", FUZZES, "raftsim-out/*.scn", setup=FUZZER),
+    Output("fuzz", FUZZES, "raftsim-out/hosted_P07-fuzz-election-safety.html", 1, FUZZER, "raftsim-out/*-2.html"),
 
     # ---- scripts ----
     *(Output("line-coverage, line-coverage --out", "line-coverage", f"raftsim-out/line-coverage/{name}", setup="touch go.mod")

@@ -18,7 +18,8 @@ def outcomes(sim, options, status):
 def test_each_fails_or_says_why_it_cannot(sim, version, count, outdated):
     sim.shell(f"tar -xzf {version}.tar.gz")
     with_bug = outcomes(sim, "", 1)
-    assert {name for name, record in with_bug.items() if record["outcome"] not in ("violation", "aborted")} == outdated
+    failures = ("violation", "suspect", "stalled", "aborted")
+    assert {name for name, record in with_bug.items() if record["outcome"] not in failures} == outdated
     assert all(with_bug[name]["outcome"] == "undecided" and ", but since 0." in with_bug[name]["text"] for name in outdated)
     assert [record["outcome"] for record in outcomes(sim, "--node hosted:raft", 0).values()] == ["held"] * count
 

@@ -65,12 +65,12 @@ def test_an_invalid_vote_needs_no_hint(sim):
     ("by_pid", "in two processes", "getpid()"),
 ])
 def test_nondeterminism_is_found_with_its_usual_cause(sim, variant, reason, hint):
-    test = Answers(sim, variant, 1)["is deterministic"]
+    test = Answers(sim, variant, 4)["is deterministic"]
     assert reason in test["reason"] and hint in test["hint"]
 
 
 def test_the_text_has_the_hint_about_nondeterminism(sim):
-    assert "hint: the usual causes are getpid()" in sim.shell("VARIANT=by_pid raftsim check-node ./variant.so", 1).out
+    assert "hint: the usual causes are getpid()" in sim.shell("VARIANT=by_pid raftsim check-node ./variant.so", 4).out
 
 
 def test_an_ordinary_violation_is_no_nondeterminism(sim):
@@ -97,4 +97,4 @@ def test_a_rare_bug_is_found_from_level_0_on(sim, node, name, variant):
 
 @pytest.mark.parametrize("variant", ["level1", ""])
 def test_a_vote_for_a_stale_log_is_found_from_level_1_on(sim, variant):
-    assert Answers(sim, variant, 1 if variant else 3, "./votes_for_any_log.so")["whose log is behind"]["answer"] == "failed"
+    assert Answers(sim, variant, 1, "./votes_for_any_log.so")["whose log is behind"]["answer"] == "failed"

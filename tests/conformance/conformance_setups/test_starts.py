@@ -27,13 +27,13 @@ def test_a_legal_start_fails_no_scenario(sim, node):
 
 
 def test_a_legal_start_hides_no_bug(sim):
-    assert "FAIL  votes for one candidate" in sim.run("check-node ./votes_twice.so", 3).out
+    assert "FAIL  votes for one candidate" in sim.run("check-node ./votes_twice.so", 1).out
 
 
 @pytest.mark.parametrize("node", ["busy_candidate_votes_twice", "busy_candidate_forgets", "pings_votes_twice", "pings_forgets"])
 def test_a_node_that_is_hard_to_steer_hides_no_double_vote(sim, node):
     test = "remembers its vote" if node.endswith("forgets") else "votes for one candidate"
-    assert f"FAIL  {test}" in sim.run(f"check-node ./{node}.so", 3).out
+    assert f"FAIL  {test}" in sim.run(f"check-node ./{node}.so", 3 if node.endswith("forgets") else 1).out
 
 
 @pytest.mark.parametrize("variant", ["", "level0"])

@@ -38,7 +38,7 @@ def test_the_flags_that_pass_are_proposed_as_code_that_passes(sim):
 
 def test_only_the_declared_flag_that_fails_is_dropped(sim):
     for seeds in seed_ranges():
-        out = sim.run(f"check-node ./late_reset.so --propose --seeds {seeds}", 1).out
+        out = sim.run(f"check-node ./late_reset.so --propose --seeds {seeds}", 3).out
         if "ok    HOST_FILE_ERRORS" in out:
             break
     assert "no    HOST_TIMER_RESETS, which is declared: the node fails with contact/" in out

@@ -16,7 +16,8 @@ def violation(sim, name):
     node = re.search(r"(?m)^node (.*)", Path(f"{name}.scn").read_text())[1]
     record = sim.json(f"replay {name}.scn --node {node}", None).records("scenario")[0]
     assert record["outcome"] in ("violation", "suspect")
-    return record["steps"], record["signature"]
+    first = record["warnings"][0] if record["warnings"] else {"step": record["steps"], "signature": record["signature"]}
+    return first["step"], first["signature"]
 
 
 def test_each_exemption_that_postpones_has_a_scenario():

@@ -16,9 +16,9 @@ def test_a_finding_is_shrunk_kept_and_known(sim, template):
     finding = sim.json(campaign, 1).finding
     assert finding["signature"] == "promise-durable/acceptance-before-sync"
     scenario = shlex.quote(finding["scenario"])
-    assert "reproduced the violation of promise-durable" in sim.still_fails(f"{scenario} {NODE}").text
+    assert "reproduced the suspect of promise-durable" in sim.still_fails(f"{scenario} {NODE}").text
     sim.run(f"keep {scenario} {NODE} -o kept.scn")
-    sim.run(f"replay kept.scn {NODE}", 1)
+    sim.run(f"replay kept.scn {NODE}", 3)
     (sim.work / "known.txt").write_text(f"{finding['signature']}@{finding['variant']} | It is being fixed.\n")
     assert "known: 1 x" in sim.run(f"{campaign} --known known.txt").out
     (sim.work / "sample/server.py").write_text(correct)

@@ -37,4 +37,4 @@ def test_the_trials_of_keep_share_one_decoder(sim: Simulator, template) -> None:
     template("server.py", "os.fsync(directory)", "pass")
     (sim.work / "vote.scn").write_text("cluster 2\nrun 2s\nexpect violation promise-durable\n")
     assert "it fails until the bug is fixed" in sim.run(f"keep vote.scn {NODE}").out
-    assert len(os.read(pipe, 10)) == 10 - 2  # The test's own seed has the other one.
+    assert len(os.read(pipe, 10)) == 10 - 3  # The test's own seed has one, and so has its continuation past the warning.

@@ -14,7 +14,7 @@ def without_crashes(monkeypatch):
 
 def test_it_fails_unless_it_rules_out_crashes(sim, monkeypatch):
     monkeypatch.setenv("VARIANT", "forgets")
-    sim.search("--node ./variant.so --steps 600", lambda finding: finding["kind"] == "violation", 2)
+    sim.search("--node ./variant.so --steps 600", "promise-durable/*", 2)
 
 
 @pytest.mark.parametrize("options", ["--profile mixed", "--profile crashy", "--upgrade ./other.so"])

@@ -4,8 +4,8 @@ import re
 from pathlib import Path
 
 
-def is_violation(finding):
-    return finding["kind"] == "violation"
+def breaks_a_rule(finding):
+    return finding["kind"] in ("violation", "suspect")
 
 
 def test_the_summary_lists_the_faults_that_are_off(sim):
@@ -37,17 +37,17 @@ def test_all_runs_have_strict_names_and_some_have_file_errors(sim):
 
 
 def test_writes_fail_by_default(sim):
-    scenario = sim.shrink("--node ./reuses_index.so", is_violation, 111)
+    scenario = sim.shrink("--node ./reuses_index.so", breaks_a_rule, 111)
     assert re.search(r"disk n\d (fail write|full)", scenario.read_text())
     sim.run("replay raftsim-out/*.run", 1)
 
 
 def test_reads_fail_by_default(sim):
-    assert re.search(r"disk n\d fail read", sim.shrink("--node ./ignores_read_error.so", is_violation, 48).read_text())
+    assert re.search(r"disk n\d fail read", sim.shrink("--node ./ignores_read_error.so", breaks_a_rule, 48).read_text())
 
 
 def test_a_node_that_declares_all_faults_gets_corruption(sim):
-    seed = sim.search("--node ./corruptible.so", is_violation, 19)["seed"]
+    seed = sim.search("--node ./corruptible.so", breaks_a_rule, 19)["seed"]
     assert "faults that are off" not in sim.run(f"run --node ./corruptible.so --seeds {seed}..{seed} --out found -v", 1).out
     [scenario] = Path("found").glob("*.scn")
     assert re.search(r"corrupt n\d sector", scenario.read_text())

@@ -47,7 +47,7 @@ OF_REAL_FILES = {"temporary-data-directory"}  # A node of tests/nodes/confinemen
 
 def causes_in(output: str) -> set[str]:
     names = {text: name for name, text in TEXTS.items()}
-    return {names[text] for text in re.findall(r"(?m)^  usual cause: (.*)", output)}
+    return {names[text] for text in re.findall(r"(?m)^ +usual cause: (.*)", output)}
 
 
 @pytest.mark.parametrize("cause", EXAMPLES)

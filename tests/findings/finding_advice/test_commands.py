@@ -32,7 +32,7 @@ def test_a_finding_names_the_source_of_its_scenario_and_offers_to_trace_and_keep
     assert not source.search(out)
     verbose = sim.run(f"{failing_run} -v", 1).out
     assert source.findall(verbose) == source.findall((sim.work / command("scenario", out)).read_text())
-    assert "reproduced the violation" in sim.shell(command("trace", out), 1).out
+    assert "reproduced the suspect" in sim.shell(command("trace", out), 3).out
     keep = command("keep", out)
     assert re.search(r" keep raftsim-out/.*\.scn$", keep)
     sim.shell(keep)

@@ -23,12 +23,12 @@ def test_a_finding_of_a_lab_names_peers_except_in_json(sim):
     out = sim.run(f"run {options} --seed {finding['seed']} --no-shrink -v", 1).out
     assert "usual cause: The vote does not depend on the true last entries" in out
     assert "n1 is peer 0" in out
-    assert re.search(r"(?m)^  in term \d+, peer [0-3] voted for peer [0-3],", out)
+    assert re.search(r"(?m)^    step \d+: suspect \S+: in term \d+, peer [0-3] voted for peer [0-3],", out)
     assert re.search(r"(?m)^    peer [0-3] .* t\d", out)
     for text in ("HOST_", "--known", "are off"):
         assert text not in out
     assert "usual cause: " in sim.run("replay raftsim-out/lab*.run", 1).out
-    assert re.search("n[1-4] voted", sim.json("replay raftsim-out/lab*.run", 1).finding["text"])
+    assert re.search("n[1-4] voted", sim.json("replay raftsim-out/lab*.run", 1).finding["warnings"][0]["text"])
 
 
 def test_a_lab_names_peers_except_in_its_scenario(sim):

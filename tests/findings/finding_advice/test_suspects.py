@@ -14,7 +14,7 @@ from support.simulator import Simulator
 def test_a_finding_guesses_no_cause(sim: Simulator, node: str, signature: str, mean: int) -> None:
     options = f"--node ./{node}.so"
     found = sim.search(options, lambda f: f["signature"] == signature and not f["cause"], mean)
-    out = sim.run(f"run {options} --seed {found['seed']} --no-shrink", 1).out
+    out = sim.run(f"run {options} --seed {found['seed']} --no-shrink --check all,{found['check']}", 1).out
     explanation = sim.run(f"explain {signature}@{found['variant']}").out
     [causes] = re.findall(r"(?m)^Usual causes in an implementation:\n  - (.*)", explanation)
     assert causes not in out and "cause:" not in out and "  rule: " in out

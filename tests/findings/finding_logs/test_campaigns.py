@@ -27,5 +27,5 @@ def test_after_shrinking_they_are_those_of_the_scenario(sim):
 def test_a_finding_about_votes_has_no_logs(sim):
     options = "--node ./votes_twice.so --nodes 3 --check vote-once"
     out = sim.run(f"run {options} --seed {sim.search(options, 'vote-once/*', mean=3)['seed']} --no-shrink", 1).out
-    assert "violation vote-once" in out
+    assert "suspect vote-once" in out
     assert "logs:" not in out

@@ -1,8 +1,8 @@
-"""The files and the command of a violation."""
+"""The files and the command of a finding."""
 
 import pytest
 
-VIOLATION = "violation promise-durable"
+SUSPECT = "suspect promise-durable"
 RUN = "run --node mutant:P01 --check all,promise-durable"  # A named rule needs no search for its harm.
 
 
@@ -13,16 +13,17 @@ def seed(sim):
 
 def reproduce(sim, arguments, options=""):
     """Runs raftsim, and then the command that it prints. That goes through a file, because it need not be UTF-8."""
-    sim.run(f"{arguments} >printed.txt", 1)
-    assert VIOLATION in sim.shell(f"""sh -c "$(sed -n 's/^  reproduce: //p' printed.txt) {options}" """, 1).out
+    status = 3 if arguments.startswith("replay") else 1  # A saved run names no rule.
+    sim.run(f"{arguments} >printed.txt", status)
+    assert SUSPECT in sim.shell(f"""sh -c "$(sed -n 's/^  reproduce: //p' printed.txt) {options}" """, status).out
 
 
 def test_a_finding_has_a_saved_run_and_a_report(sim, seed):
     out = sim.run(f"{RUN} --seed {seed} --out found", 1).out
     stem = f"found/P01-seed-{seed}-promise-durable"
-    assert VIOLATION in out
+    assert SUSPECT in out
     assert f"report:    {stem}.html" in out
-    assert VIOLATION in (sim.work / f"{stem}.html").read_text()
+    assert SUSPECT in (sim.work / f"{stem}.html").read_text()
     reproduce(sim, f"replay {stem}.run")
 
 

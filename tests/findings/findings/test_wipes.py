@@ -5,7 +5,7 @@ import re
 
 
 def test_only_a_wiped_node_with_its_old_id_causes_a_violation(sim):
-    sim.search("--set wipe-same-id=1 --check all,-progress", lambda finding: finding["kind"] == "violation", mean=8)
+    sim.search("--set wipe-same-id=1 --check all,-progress", lambda finding: finding["kind"] in ("violation", "suspect"), mean=8)
     sim.run("run --set wipe-same-id=0 --seeds 1..100")
 
 

@@ -19,9 +19,9 @@ def test_a_change_of_timing_leaves_a_test_failing_with_a_new_scenario(sim):
     sim.run("keep $ROOT/fuzz/mutants/scenarios/P01.scn --node hosted:P01 -o kept.scn")
     changed = "--node hosted:P01+quiet-start"
     sim.run(f"replay kept.scn {changed} --expect pass")
-    result = sim.json(f"replay kept.scn {changed} --junit results.xml", 1)
+    result = sim.json(f"replay kept.scn {changed} --junit results.xml", 3)
     [test] = result.records("scenario")
-    assert test["outcome"] == "unmet" and test["signature"] == result.findings[-1]["signature"]
+    assert test["outcome"] == "suspect" and test["signature"] == result.findings[-1]["signature"]
     assert "replace the test" in test["text"]
     assert ElementTree.parse("results.xml").find(".//testcase[@name='kept.scn']/failure") is not None
     sim.still_fails(result.findings[-1]["scenario"])
@@ -32,7 +32,7 @@ def test_cases_of_the_rule_and_possible_actions_are_not_enough(sim):
     write_test("kept.scn", "commit-quorum/old-term-entry", 'elect n1\npropose n1 "x=1"\nrun 1s')
     out = sim.run("replay kept.scn --node hosted:raft").out
     assert "a campaign of 300 seeds does not find its bug" in out and "out of date" not in out and "skipped" not in out
-    assert "0 passed, 1 failed" in sim.run("replay kept.scn --node hosted:C01", 1).out
+    assert "0 passed, 1 failed" in sim.run("replay kept.scn --node hosted:C01", 3).out
 
 
 @pytest.mark.parametrize("option", ["--seed 1", "--trace", "--no-fork"])
@@ -40,7 +40,7 @@ def test_a_single_run_needs_the_campaign_only_without_a_case(sim, option):
     write_test("reached.scn", VOTE, "elect n1")
     write_test("missed.scn", VOTE, "run 1ms")
     assert "campaign" not in sim.run(f"replay reached.scn --node hosted:raft {option}").out
-    sim.run(f"replay missed.scn --node hosted:P01 {option}", 1)
+    sim.run(f"replay missed.scn --node hosted:P01 {option}", 3)
 
 
 def test_a_fix_may_prevent_the_case(sim):
@@ -60,8 +60,8 @@ def test_a_test_without_any_evidence_is_out_of_date(sim):
 def test_tests_share_a_campaign_and_only_those_of_its_finding_fail(sim):
     for name, signature in (("a", VOTE), ("b", "aborted/SIGABRT"), ("c", f"{VOTE}@another-variant")):
         write_test(f"tests/{name}.scn", signature, "run 1ms")
-    result = sim.json("replay tests --node hosted:P01 --ignore promise-durable/elected-by-volatile-votes", 1)
-    assert [test["outcome"] for test in result.records("scenario")] == ["unmet", "held", "unmet"]
+    result = sim.json("replay tests --node hosted:P01 --ignore promise-durable/elected-by-volatile-votes", 3)
+    assert [test["outcome"] for test in result.records("scenario")] == ["suspect", "held", "suspect"]
     seeds = [finding["seed"] for finding in result.findings]
     assert len(seeds) == len(set(seeds))
     assert (result.summary["files"], result.summary["failures"]) == (3, 2)

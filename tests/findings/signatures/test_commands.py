@@ -15,16 +15,17 @@ def test_no_signature_disappears_because_users_store_them(sim):
 
 
 def test_a_campaign_and_its_files_have_them(sim):
-    finding = sim.json(f"run --node mutant:P01 --seed {sim.search('--node mutant:P01', VOTE, mean=2)['seed']}", 1).finding
+    seed = sim.search("--node mutant:P01", VOTE, mean=2)["seed"]
+    finding = sim.json(f"run --node mutant:P01 --check promise-durable --seed {seed}", 1).finding
     assert is_vote(finding)
     assert finding["text"].startswith("n{node} sent a vote for n{candidate} in term {term}, ".format(**finding["fields"]))
     assert '"violation":{"message":"vote-not-durable","fields":{"node":' in (sim.work / finding["report"]).read_text()
-    assert is_vote(sim.json(f"replay {finding['artefact']}", 1).finding)
-    assert is_vote(sim.json(f"replay {finding['scenario']} --expect pass", 1).records("scenario")[0])
+    assert is_vote(sim.json(f"replay {finding['artefact']}", 3).finding)
+    assert is_vote(sim.json(f"replay {finding['scenario']} --expect pass", 3).records("scenario")[0])
 
 
 def test_the_model_checker_has_them(sim):
-    assert is_vote(sim.json("explore --node mutant:P01 --timeouts 1 --proposals 0", 1).finding)
+    assert is_vote(sim.json("explore --node mutant:P01 --timeouts 1 --proposals 0", 1).finding["found_after"])
 
 
 def test_only_a_failed_conformance_test_has_them(sim):
@@ -34,7 +35,7 @@ def test_only_a_failed_conformance_test_has_them(sim):
 
 
 def test_a_known_bug_has_them(sim):
-    bugs = sim.json("check-node mutant:C15 --known-bugs", 1).records("known-bug")
+    bugs = sim.json("check-node mutant:C15 --known-bugs", 3).records("known-bug")
     assert any(bug.get("signature") == "commit-quorum/too-few-copies" and bug["fields"]["count"] < bug["fields"]["size"] for bug in bugs)
 
 

@@ -85,7 +85,7 @@ def test_the_cases_cover_each_kind_of_evidence():
 @pytest.mark.parametrize("node, kinds, mean", CASES)
 def test_each_cited_step_is_that_event_in_the_trace(sim, node, kinds, mean):
     def has_kinds(finding):
-        return finding["kind"] == "violation" and set(kinds.split()) <= {kind for kind, _, _ in citations(finding)}
+        return finding["kind"] in ("violation", "suspect") and set(kinds.split()) <= {kind for kind, _, _ in citations(finding)}
 
     options = with_named_checks(f"--node {node}")
     result = sim.json(f"run {options} --seed {sim.search(options, has_kinds, mean)['seed']} --no-shrink --trace", 1)

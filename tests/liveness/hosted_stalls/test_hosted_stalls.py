@@ -13,4 +13,4 @@ def test_the_shrunk_scenario_keeps_both_crashes(sim, monkeypatch, pause):
     scenario = Path("shrunk.scn").read_text()
     assert "propose" not in scenario
     assert scenario.count("crash n1") == 2
-    assert "reproduced the violation of progress" in sim.still_fails("shrunk.scn").text
+    assert "reproduced the stall" in sim.still_fails("shrunk.scn").text

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from support.simulator import BUDGET_FACTOR
+from support.simulator import BUDGET_FACTOR, status_of
 
 
 def scenarios(sim, node, profile, status, mean):
@@ -13,7 +13,7 @@ def scenarios(sim, node, profile, status, mean):
     for seed in range(1, 1 + BUDGET_FACTOR * mean):
         result = sim.json(f"run --node ./{node}.so --profile {profile} --seed {seed}", None)
         if result.status == status and result.finding["kind"] != "undecided":
-            sim.run(f"replay {result.finding['artefact']} --node ./{node}.so", status)
+            sim.run(f"replay {result.finding['artefact']} --node ./{node}.so", status_of(result.finding))
             sim.still_fails(f"{result.finding['scenario']} --node ./{node}.so")
             yield Path(result.finding["scenario"]).read_text()
 

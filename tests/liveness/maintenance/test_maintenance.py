@@ -6,5 +6,5 @@ def test_the_shrunk_scenario_keeps_the_restart(sim):
     assert "restart n" in scenario.read_text()
 
 
-def test_a_blocked_leader_is_a_violation(sim):
-    assert sim.json("replay restart.scn --node ./blocked.so", 1).records("scenario")[0]["outcome"] == "violation"
+def test_a_blocked_leader_is_a_suspect(sim):
+    assert sim.json("replay restart.scn --node ./blocked.so", 3).records("scenario")[0]["outcome"] == "suspect"

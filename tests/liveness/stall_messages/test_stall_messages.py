@@ -81,7 +81,7 @@ def test_a_candidate_that_ignores_its_leader_is_named_instead_of_a_healthy_node(
 
 
 def test_a_transfer_that_times_out_shows_what_its_leader_did_instead(sim):
-    out = sim.run("replay gives_up.scn --node ./gives_up.so", 1).out
+    out = sim.run("replay gives_up.scn --node ./gives_up.so", 3).out
     assert re.search(r"(step \d+): n1 handled its first timer since the request\n +\1: n1 no longer reported a transfer", out)
     assert "n1 accepted its first command since the request" in out
     assert "n1 has sent n2 only these types of packet: append\n" in out

@@ -7,6 +7,6 @@ def test_the_shrunk_scenario_keeps_the_removal(sim):
 
 
 def test_a_removed_node_is_not_cited_as_crashed(sim):
-    text = sim.run("replay remove_all.scn --node ./forgets_read.so", 1).text
+    text = sim.run("replay remove_all.scn --node ./forgets_read.so", 3).text
     assert " was shut down for good" in text
     assert " crashed" not in text

@@ -28,5 +28,5 @@ def test_a_scenario_reproduces_the_jumps_under_a_steady_leader(sim):
     findings = list(sim.findings(options, "stability/*", 220))
     assert findings
     for finding in findings:
-        sim.run(f"run {options} --seed {finding['seed']} --no-shrink --export run.scn", 1)
+        sim.run(f"run {options} --seed {finding['seed']} --no-shrink --export run.scn", 3)
         assert "reproduced the expected violation" in sim.run("replay run.scn").text

@@ -27,10 +27,10 @@ def test_clients_stop_before_the_log_of_the_simulator_is_full(sim):
 ])
 def test_a_finding_names_the_faulty_node_and_cites_an_earlier_step(sim, node, signature, mean, pattern):
     seed = sim.search(f"--node ./{node}.so", signature, mean)["seed"]
-    finding = sim.json(f"run --node ./{node}.so --seed {seed} --no-shrink", 1).finding
+    finding = sim.json(f"run --node ./{node}.so --seed {seed} --no-shrink --check all,{signature.partition('/')[0]}", 1).finding
     assert f"n{finding['fields']['node']}" in finding["text"] and re.match(pattern, finding["text"])
     assert 0 < finding["evidence"][0]["step"] < finding["step"]
 
 
 def test_a_vote_for_the_longer_log_is_a_known_bug(sim):
-    assert re.search(r"(?m)^reproduced +Of two logs the longer one", sim.run("check-node --known-bugs ./longer_log.so", 1).out)
+    assert re.search(r"(?m)^suspected +Of two logs the longer one", sim.run("check-node --known-bugs ./longer_log.so", 1).out)

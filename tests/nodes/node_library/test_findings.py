@@ -10,7 +10,7 @@ def failing_run(sim):
 
 def test_a_finding_and_its_files_name_the_library(sim, failing_run):
     assert "--node ./votes_twice.so" in sim.run(failing_run, 1).text
-    assert sim.json("replay found/*.run", 1).finding["check"] == "vote-once"
+    assert sim.json("replay found/*.run", 3).finding["check"] == "vote-once"
     assert "\nnode ./votes_twice.so\n" in sim.shell("cat found/*.scn").out
     sim.still_fails("found/*.scn")
     sim.run("replay found/*.scn --node ./naive.so --expect pass")
@@ -21,7 +21,7 @@ def test_a_saved_run_finds_a_moved_library_with_the_option(sim, failing_run):
     sim.run(f"{failing_run} --no-shrink", 1)
     sim.shell("mv votes_twice.so moved.so")
     assert "node './votes_twice.so': No such file" in sim.run("replay found/*.run", 2).err
-    assert sim.json("replay found/*.run --node ./moved.so", 1).finding["check"] == "vote-once"
+    assert sim.json("replay found/*.run --node ./moved.so", 3).finding["check"] == "vote-once"
     assert "apply only to scenarios" in sim.run("replay found/*.run --node naive", 2).err
 
 

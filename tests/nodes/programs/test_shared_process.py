@@ -15,12 +15,12 @@ def count_starts():
     return len(Path("pids").read_text().split()) - 1
 
 
-@pytest.mark.parametrize("options, status", [("", 1), ("--known-bugs", 4)])
-def test_check_node_reports_a_failure_that_needs_an_earlier_test(sim, monkeypatch, options, status):
+@pytest.mark.parametrize("options", ["", "--known-bugs"])
+def test_check_node_reports_a_failure_that_needs_an_earlier_test(sim, monkeypatch, options):
     """The node fails at once, so that the tests are short. A handle above 5 shows that its process has had earlier runs."""
     monkeypatch.setenv("HELLO", '"level":2' if options else "")
     monkeypatch.setenv("ON_TIMER", f"""handle=${{line#*'"node":'}}; [ "${{handle%%,*}}" -lt 6 ] || {PANIC % "leak"}; {PANIC % "own"}""")
-    assert f"it failed (panic/panicked/leak) {LEAK}" in " ".join(sim.run(f"check-node ./mock.sh -j 1 {options}", status).text.split())
+    assert f"it failed (panic/panicked/leak) {LEAK}" in " ".join(sim.run(f"check-node ./mock.sh -j 1 {options}", 4).text.split())
 
 
 def keep_finding(sim, monkeypatch, commands):

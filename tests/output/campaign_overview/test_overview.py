@@ -9,10 +9,19 @@ from urllib.parse import unquote
 import pytest
 
 CAMPAIGN = "run --node hosted:P01 --nodes 3 --steps 100 --seeds 1..30 --keep-going -j 1"  # Most seeds fail.
+NAMED = f"{CAMPAIGN} --check all,promise-durable"  # No search follows its warnings.
+
+
+def name_of(finding):
+    return "@".join(filter(None, (finding["signature"], finding.get("variant"))))
+
+
+def with_listed_warnings(result):
+    return result.findings + [finding["found_after"] for finding in result.findings if finding.get("found_after", {}).get("listed")]
 
 
 def signatures(result):
-    return Counter("@".join(filter(None, (finding["signature"], finding.get("variant")))) for finding in result.findings)
+    return Counter(map(name_of, with_listed_warnings(result)))
 
 
 def page(sim, directory="raftsim-out"):
@@ -21,7 +30,8 @@ def page(sim, directory="raftsim-out"):
 
 
 def rows(text, status):
-    return {name: int(count) for count, name in re.findall(rf'(?s)data-status="{status}".*?<b>(\d+)</b>.*?<h3>(.*?)</h3>', text)}
+    found = re.findall(rf'(?s)data-status="{status}".*?<b>(\w+)</b>.*?<h3>(.*?)</h3>', text)
+    return {name: 1 if count == "search" else int(count) for count, name in found}
 
 
 def reports(path):
@@ -30,8 +40,8 @@ def reports(path):
 
 @pytest.mark.parametrize("option", ["", "--quiet"])
 def test_the_text_has_each_signature_once_and_junit_every_seed(sim, option):
-    counts = signatures(sim.json(f"{CAMPAIGN} --no-shrink", 1))
-    out = sim.run(f"{CAMPAIGN} --no-shrink --junit all.xml {option}", 1).out
+    counts = signatures(sim.json(f"{NAMED} --no-shrink", 1))
+    out = sim.run(f"{NAMED} --no-shrink --junit all.xml {option}", 1).out
     assert out.count("  explain: ") == len(counts) < counts.total()
     assert {name: int(count) for count, name in re.findall(r"(?m)^ +(\d+) +\d+  \w+ +(\S+)$", out)} == counts
     assert (sim.work / "all.xml").read_text().count("<failure ") == counts.total()
@@ -39,14 +49,14 @@ def test_the_text_has_each_signature_once_and_junit_every_seed(sim, option):
 
 def verdicts(sim, out):
     """Returns the verdict of each signature, which must be the same in the closing table and on the page."""
-    table = {name: verdict for verdict, name in re.findall(r"(?m)^ +\d+ +\d+  (\w+) +(\S+)$", out)}
+    table = {name: verdict for verdict, name in re.findall(r"(?m)^ +(?:\d+|search) +\d+  (\w+) +(\S+)$", out)}
     assert {name: verdict for verdict, name in re.findall(r'(?s)<div class="count">.*?<p>(.*?)</p>.*?<h3>(.*?)</h3>', page(sim))} == table
     return table
 
 
 def test_each_row_has_the_verdict_of_its_finding(sim):
-    kinds = {"@".join(filter(None, (finding["signature"], finding.get("variant")))): finding["kind"]
-             for finding in sim.json(f"{CAMPAIGN} --no-shrink", 1).findings}
+    kinds = {name_of(finding): finding["kind"] for finding in with_listed_warnings(sim.json(f"{CAMPAIGN} --no-shrink", 1))}
+    assert set(kinds.values()) == {"suspect", "violation"}
     assert verdicts(sim, sim.run(f"{CAMPAIGN} --no-shrink", 1).out) == kinds
 
 
@@ -97,7 +107,7 @@ def test_a_passing_campaign_replaces_a_failed_one(sim):
 
 
 def test_known_and_old_findings_are_not_shown_as_failures(sim):
-    counts = signatures(sim.json(f"{CAMPAIGN} --no-shrink", 1))
+    counts = signatures(sim.json(f"{NAMED} --no-shrink", 1))
     (sim.work / "known.txt").write_text("".join(f"{name} | <script>\n" for name in counts))
     assert not sim.json(f"{CAMPAIGN} --known known.txt", None).findings  # It is inconclusive if hardly a seed passes.
     text = page(sim)

@@ -54,21 +54,21 @@ PLACES = [
     Place("scenario_replay.c:run_files", "replay election.scn --node ./always.so", PANIC),
     Place("command_replay.c:export_file", "replay election.scn --node ./once.so --dump dump", "--dump failed", 4, f"{ONCE}; rm -rf dump"),
     Place("kept_search.c:search", "replay kept.scn --node ./of_five.so", "another failure, panic/"),
-    Place("saved_replay.c:saved_replay_run", "replay raftsim-out/*.run --node ./always.so", PANIC, setup=SAVE),
+    Place("saved_replay.c:play_saved_run", "replay raftsim-out/*.run --node ./always.so", PANIC, setup=SAVE),
 
     Place("fuzz_campaign.c:handle_input", f"{FUZZ} --node ./always.so", PANIC, setup=BAD_INPUT),
-    Place("fuzz_campaign.c:start_fuzzer", f"{FUZZ} --node ./template.so", "its replay passed", setup=BAD_INPUT),
+    Place("fuzz_campaign.c:start_fuzzer", f"{FUZZ} --node ./template.so", "its replay passed", 4, setup=BAD_INPUT),
     Place("", f"{FUZZ} --node ./of_seven.so --known known.txt", PANIC, setup=f"{FUZZER}; {SEVEN_IS_KNOWN}"),
 
     Place("node_check.c:node_check_conformance", "check-node ./always.so", PANIC),
     Place("node_check.c:run_benchmarks", "check-node ./dies_of_streak.so", "check-writes.scn"),
     Place("node_check.c:add_benchmark_failure", "check-node ./commits_alone.so", "commit-quorum"),
     Place("idle_test.c:play", "check-node ./dies_when_idle.so", "in the test of an idle cluster"),
-    Place("node_check.c:play_bugs", "check-node hosted:P01 --known-bugs", "an earlier failure intervened"),
+    Place("node_check.c:play_bugs", "check-node hosted:P01 --known-bugs", "an earlier failure intervened", 3),
     Place("node_check.c:node_check_propose", "check-node ./of_five.so --propose --seeds 1..60", "fails with panic/"),
 
     Place("command_check_machine.c", "check-machine ./empty_pop_crashes.so", "the state machine crashes"),
-    Place("explore_session.c", "explore --node mutant:E03", "vote-once"),
+    Place("exploration.c", "explore --node mutant:E03", "vote-once"),
     Place("command_bench.c", "bench --node ./always.so --quick", PANIC),
 ]
 
@@ -83,28 +83,28 @@ WITHOUT_A_PASS = [
 # These run a node for a caller, which is a place in turn.
 MECHANISMS = {
     "sim/search/campaign", "benchmark.c", "benchmark_pair.c", "service.c", "paired_campaign.c", "activity.c", "node_suite.c",
-    "flag_trial.c", "machine_suite.c", "sim/search/explore", "sim/search/fuzzing", "sim/search/bench", "stored_finding.c:play",
-    "fuzz_finding.c", "node_dump.c:node_dump_run", "run_file.c:run_file_export",
+    "flag_trial.c", "machine_suite.c", "sim/search/explore", "sim/search/fuzzing", "sim/search/bench", "known_policy.c:play_for_entry",
+    "failing_input.c", "node_dump.c:node_dump_run", "run_file.c:run_file_export",
     "shrink_progress.c:shrink_and_save",
 }
 
 # These may drop an outcome, because they search about a finding that is already reported, or that the user has named.
 SEARCHES = {
-    "sim/search/shrink", "finding.c:finding_shrink", "command_shrink.c", "sim/app/output/report",
-    "repetition.c", "run_record.c", "delay_comparison.c", "diagnosis.c", "run_findings.c",
+    "sim/search/shrink", "finding_files.c:finding_shrink", "command_shrink.c", "sim/app/output/report",
+    "repetition.c", "run_record.c", "delay_comparison.c", "diagnosis.c", "seed_findings.c:seed_findings_examine",
     "base_replay.c", "base_search.c", "base_comparison.c:report_first_violation",
-    "regression_test.c", "reliability.c", "scenario_harm.c", "scenario_replay.c:trace_harm",
-    "known_policy.c:run_seed",  # It finds the harmless entries of a seed that the campaign runs too.
+    "regression_test.c", "reliability.c", "later_failure.c", "run_file.c:run_file_find_end",
+    "triage.c:shrink_as_if_known", "triage.c:trace_past_warning",
     "command_detect.c",  # Its nodes are the mutants, whose failures it measures.
 }
 
 RUNNERS = """
     simulator_new supervisor_simulator_new run_execute run_resume scenario_play scenario_play_begin supervisor_start worker_pool_run
     confine_call job_run job_run_shared job_run_in_child campaign_run paired_campaign_run scenario_batch_run activity_of_job
-    activity_of_series node_tests_run
+    activity_of_suite node_tests_run
     service_run_cells service_find_poor
     benchmarks_run benchmark_pairs_run proposal_find machine_test_run explore_run initial_state_reach fuzzer_start near_export detect_run
-    step_measure stored_finding_replay fuzz_finding_replay node_dump_run run_file_export shrink_driver_run shrink_and_save
+    step_measure failing_input_replay play_for_entry node_dump_run run_file_export shrink_driver_run shrink_and_save
 """.split()
 
 

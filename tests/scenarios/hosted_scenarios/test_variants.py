@@ -59,7 +59,7 @@ def test_known_bugs_are_ruled_out(sim):
     ("level0 no_load", "a node that has taken a snapshot does not call restore()"),
 ])
 def test_a_hint_names_the_mistake_of_an_adapter(sim, variant, hint):
-    assert f"hint: {hint}" in run_as(sim, variant, "check-node ./variant.so", 3 if variant == "forgets" else 1).out
+    assert f"hint: {hint}" in run_as(sim, variant, "check-node ./variant.so", 3 if variant == "level0 mute" else 1).out
 
 
 def test_a_campaign_warns_only_if_no_snapshot_is_taken(sim):

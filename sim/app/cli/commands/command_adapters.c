@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "app/session/build_script.h"
+#include "app/cli/build_script.h"
 #include "base/os/executable.h"
 #include "base/os/path.h"
 #include "commands.h"

@@ -95,12 +95,12 @@ static enum exit_code measure_and_show(const struct options *o) {
         fprintf(stderr, "raftsim: cannot allocate the simulator: out of memory\n");
         return EXIT_INTERNAL;
     }
-    if (o->common.format == OUTPUT_TEXT)
+    if (o->printing.format == OUTPUT_TEXT)
         printf("%5s %10s %10s %10s %8s %10s %8s %10s %12s\n", "nodes", "pending", "queue ns",
                "step ns", "ratio", "commits/k", "reset", "runs/s", "instructions");
     for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
         step_measure(&s, sizes[i], o->quick, &m);
-        if (o->common.format == OUTPUT_TEXT) show_text(&m);
+        if (o->printing.format == OUTPUT_TEXT) show_text(&m);
         else show_json(&m);
         fflush(stdout);
         is_settled &= m.is_settled;
@@ -111,12 +111,12 @@ static enum exit_code measure_and_show(const struct options *o) {
     for (uint32_t i = 0; i < checkpoint_count; i++)
         checkpoint_measure(&s, 3 + 2 * i, o->quick, &checkpoints[i]);
     simulator_free(&s);
-    show_memory(impl, &m, o->common.format);
+    show_memory(impl, &m, o->printing.format);
     for (uint32_t i = 0; i < checkpoint_count; i++)
-        show_checkpoint(&checkpoints[i], o->common.format);
+        show_checkpoint(&checkpoints[i], o->printing.format);
     if (!is_settled)
         warning_print("timings", "the timings vary too much; repeat on an idle machine");
-    return results_end_without_counts(&o->common, &v);
+    return results_end_without_counts(&v);
 }
 
 struct bench {

@@ -91,11 +91,11 @@ enum exit_code command_check_machine(const struct options *o) {
             break;
         }
         t->same_as = find_same(outcomes, t);
-        (o->common.format == OUTPUT_JSON ? print_json : print_text)(t);
+        (o->printing.format == OUTPUT_JSON ? print_json : print_text)(t);
         verdict_add_machine_test(&v, t->missing, &t->result);
     }
     v.counts.seconds = clock_seconds() - start;
-    if (o->common.format == OUTPUT_TEXT) putchar('\n');
-    if (o->common.format == OUTPUT_TEXT && v.code == EXIT_PASSED) print_next(o);
-    return results_end(&o->common, &v);
+    if (o->printing.format == OUTPUT_TEXT) putchar('\n');
+    if (o->printing.format == OUTPUT_TEXT && v.code == EXIT_PASSED) print_next(o);
+    return results_end(&v);
 }

@@ -1,14 +1,13 @@
-/* command_check_node.c - raftsim check-node: opens the node, and starts the session that the
+/* command_check_node.c - raftsim check-node: opens the node, and starts the tests that the
  * options select. */
 #include <stdlib.h>
 
 #include "app/output/proposal_output.h"
 #include "app/output/results.h"
-#include "app/session/conformance_session.h"
-#include "app/session/known_bug_session.h"
 #include "base/os/interrupt.h"
 #include "commands.h"
 #include "node/catalog/node_facts.h"
+#include "search/judge/node_check.h"
 #include "search/triage/known_policy.h"
 
 static bool check_options(const struct options *o) {
@@ -19,13 +18,12 @@ static bool check_options(const struct options *o) {
 }
 
 /* The declaration is the last record of JSON, while errors belong at the end of a text. */
-static void propose(struct node_check *c) {
+static void propose(const struct common_options *o, struct verdict *v) {
     static struct proposal proposal;
-    const enum output_format format = c->options->format;
-    const bool is_done = node_check_propose(c, &proposal);
-    if (format == OUTPUT_JSON) results_add_notices(c->options, &c->verdict);
-    if (is_done) proposal_print(&proposal, format);
-    if (format == OUTPUT_TEXT) results_add_notices(c->options, &c->verdict);
+    const bool is_done = node_check_propose(o, v, &proposal);
+    if (printing.format == OUTPUT_JSON) results_add_notices(v);
+    if (is_done) proposal_print(&proposal, printing.format);
+    if (printing.format == OUTPUT_TEXT) results_add_notices(v);
     proposal_free(&proposal);
 }
 
@@ -34,17 +32,15 @@ static enum exit_code check(const struct options *o, const struct node_impl *imp
     struct common_options common = o->common;
     common.campaign.known = known;
     campaign_set_node(&common.campaign, impl);
-    struct node_check *c = exit_if_null(calloc(1, sizeof *c));
-    c->options = &common;
-    enum exit_code code = known_policy_replay(&common, known, impl, &c->verdict);
+    struct verdict v = {0};
+    enum exit_code code = known_policy_replay(&common, known, impl, &v);
     if (code == EXIT_PASSED) {
-        if (o->proposes) propose(c);
-        else if (common.campaign.has_known_bugs) known_bug_session_run(c, o->file);
-        else conformance_session_run(c);
-        code = c->verdict.code;
+        if (o->proposes) propose(&common, &v);
+        else if (common.campaign.has_known_bugs) node_check_known_bugs(&common, o->file, &v);
+        else node_check_conformance(&common, &v);
+        code = v.code;
     }
-    verdict_free(&c->verdict);
-    free(c);
+    verdict_free(&v);
     return code;
 }
 

@@ -51,7 +51,7 @@ struct watch {
     struct progress_line line;
 };
 
-static void show_progress(void *context, uint32_t done, uint32_t trials) {
+static void show_detect_progress(void *context, uint32_t done, uint32_t trials) {
     struct watch *w = context;
     if (w->is_quiet || !progress_line_is_due(&w->line)) return;
     progress_line_show(&w->line, "%u of %u trials", done, trials);
@@ -106,7 +106,7 @@ static enum exit_code run_benchmark(const struct options *o, struct detection *d
         return EXIT_USAGE;
     }
     struct watch watch = {.is_quiet = o->common.is_quiet};
-    d->progress = show_progress;
+    d->progress = show_detect_progress;
     d->context = &watch;
     interrupt_catch();
     progress_line_begin(&watch.line);
@@ -117,10 +117,10 @@ static enum exit_code run_benchmark(const struct options *o, struct detection *d
         fprintf(stderr, "raftsim: %s\n", problem);
         return EXIT_INTERNAL;
     }
-    detect_table_print(d, o->common.format);
+    detect_table_print(d, o->printing.format);
     struct verdict v = {0};
     verdict_add_detection(&v, d);
-    return results_end_without_counts(&o->common, &v);
+    return results_end_without_counts(&v);
 }
 
 enum exit_code command_detect(const struct options *o) {

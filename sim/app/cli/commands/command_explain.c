@@ -8,7 +8,7 @@
 #include "commands.h"
 
 enum exit_code command_explain(const struct options *o) {
-    const bool is_finding = explanation_print(o->file, o->common.is_verbose);
+    const bool is_finding = explanation_print(o->file, o->printing.is_verbose);
     if (explanation_print_word(o->file, is_finding) || is_finding) return EXIT_PASSED;
     if (access(o->file, F_OK) == 0 && !path_is_directory(o->file)) {
         output_remark("'%.200s' is a file; name the check or the signature that 'raftsim replay' "

@@ -1,6 +1,6 @@
 /* command_explore.c - raftsim explore: starts the model checker. */
-#include "app/session/explore_session.h"
 #include "commands.h"
+#include "search/judge/exploration.h"
 
 enum exit_code command_explore(const struct options *o) {
     const struct explore_options own = {.scenario = o->file,
@@ -8,5 +8,5 @@ enum exit_code command_explore(const struct options *o) {
                                         .bounds = o->bounds,
                                         .limits = o->explore_limits,
                                         .resume_path = o->progress};
-    return explore_session_run(&o->common, &own);
+    return exploration_run(&o->common, &own);
 }

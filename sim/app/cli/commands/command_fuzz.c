@@ -2,10 +2,10 @@
 #include <stdlib.h>
 
 #include "app/output/project_note.h"
-#include "app/session/fuzz_session.h"
 #include "commands.h"
 #include "search/fuzzing/fuzzer.h"
 #include "search/judge/asked_settings.h"
+#include "search/judge/fuzz_campaign.h"
 
 /* The target skips a plan that conflicts with --set. That is an error only if all plans do. */
 static bool check_settings(const struct campaign *c) {
@@ -53,7 +53,7 @@ enum exit_code command_fuzz(const struct options *o) {
                           (count > 0 || check_settings(&common.campaign));
     if (is_ready && !o->common.has_node && strcmp(common.campaign.impl->name, "raft") == 0)
         project_note_print(nullptr);
-    const enum exit_code code = is_ready ? fuzz_session_run(&common, corpus, &starts) : EXIT_USAGE;
+    const enum exit_code code = is_ready ? fuzz_campaign_run(&common, corpus, &starts) : EXIT_USAGE;
     fuzz_starts_free(&starts);
     free((void *)paths);
     return code;

@@ -9,8 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "app/cli/build_script.h"
 #include "app/cli/option_table.h"
-#include "app/session/build_script.h"
 #include "base/os/path.h"
 #include "commands.h"
 

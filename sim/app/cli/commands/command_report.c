@@ -13,6 +13,7 @@
 #include "base/os/interrupt.h"
 #include "commands.h"
 #include "run/scenario/file_list.h"
+#include "search/triage/known_policy.h"
 #include "search/triage/run_file.h"
 
 static struct report_run describe_run(const struct options *o, const char *path,
@@ -31,6 +32,7 @@ static bool prepare_scenario(const void *options, const char *path, const struct
     const struct options *o = options;
     struct shrink_input run;
     if (!run_file_use_scenario(&o->common, path, scenario, &run)) return false;
+
     *out = describe_run(o, path, &run);
     return true;
 }
@@ -114,7 +116,7 @@ static enum exit_code report_file(const struct options *o, const struct run_file
     const struct report_format *format = o->report != nullptr ? o->report : &report_formats[0];
     struct report_run run = describe_run(o, o->file, &file->run);
     char path[PATH_MAX];
-    run.is_lenient = !file->is_scenario;
+    run.is_lenient = run.knows_end = !file->is_scenario;
     const char *refusal = format->refusal != nullptr ? format->refusal(&run) : nullptr;
     if (refusal != nullptr) {
         fprintf(stderr, "raftsim: %s: %s\n", o->file, refusal);
@@ -145,11 +147,28 @@ static enum exit_code report_file(const struct options *o, const struct run_file
     return run.has_kept_page ? EXIT_USAGE : is_written ? EXIT_PASSED : EXIT_INTERNAL;
 }
 
-enum exit_code command_report(const struct options *o) {
+static enum exit_code report_path(const struct options *o) {
     struct run_file file;
-    if (path_is_directory(o->file)) return report_directory(o);
+    const bool is_directory = path_is_directory(o->file);
+    if (is_directory && (o->common.known != nullptr || o->common.campaign.ignored.count > 0)) {
+        output_remark("%s: --known and --ignore need a single file", o->file);
+        return EXIT_USAGE;
+    }
+    if (is_directory) return report_directory(o);
     if (!run_file_open(&file, &o->common, o->file)) return EXIT_USAGE;
-    enum exit_code code = report_file(o, &file);
+    if (file.is_scenario) run_file_relax(&file, &o->common);
+    else run_file_find_end(&file, &o->common);
+    const enum exit_code code = report_file(o, &file);
     run_file_close(&file);
+    return code;
+}
+
+enum exit_code command_report(const struct options *given) {
+    struct options o = *given;
+    struct known_list known;
+    if (!known_policy_load(&o.common, &known)) return EXIT_USAGE;
+    o.common.campaign.known = &known;
+    const enum exit_code code = report_path(&o);
+    known_free(&known);
     return code;
 }

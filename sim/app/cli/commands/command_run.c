@@ -1,7 +1,7 @@
 /* command_run.c - raftsim run: rejects options that conflict, and starts the campaign. */
-#include "app/session/campaign_session.h"
 #include "base/common/store.h"
 #include "commands.h"
+#include "search/judge/seed_campaign.h"
 #include "search/triage/known_policy.h"
 #include "search/triage/repetition.h"
 #include "search/triage/repro_command.h"
@@ -62,6 +62,10 @@ enum exit_code command_run(const struct options *o) {
         repetition_serve_trial(&o->common, trial);
         return EXIT_PASSED;
     }
+    /* With 2>&1, the workers' nodes write to the same file. A record that fits the buffer is
+     * written by one system call, so that their output cannot land inside it. */
+    static char buffer[1 << 20];
+    if (o->printing.format == OUTPUT_JSON) setvbuf(stdout, buffer, _IOFBF, sizeof buffer);
     struct common_options common = o->common;
     const struct campaign_options own = {
         .resume_path = o->progress, .rechecks = o->rechecks, .base = o->base};
@@ -76,7 +80,7 @@ enum exit_code command_run(const struct options *o) {
     enum exit_code code =
         known_policy_replay(&o->common, &known, o->common.campaign.impl, &verdict);
     if (code == EXIT_PASSED)
-        code = check_run_options(o) ? campaign_session_run(&common, own, &verdict) : EXIT_USAGE;
+        code = check_run_options(o) ? seed_campaign_run(common, &own, &verdict) : EXIT_USAGE;
     verdict_free(&verdict);
     known_free(&known);
     return code;

@@ -46,10 +46,11 @@ enum exit_code command_shrink(const struct options *o) {
         run_file_close(&file);
         return EXIT_USAGE;
     }
-    file.run.known = &known;
-    file.run.harm = HARM_IS_KEPT;
+    struct common_options common = o->common;
+    common.campaign.known = &known;
     file.run.seconds = o->common.campaign.seconds;
     interrupt_catch();
+    run_file_find_end(&file, &common);
     bool is_done = shrink_and_save(&file.run, o->output, &result);
     enum exit_code code = is_done ? show(o, &result) : EXIT_INTERNAL;
     if (is_done && result.is_cut_short) report_cut(o, &file.run, &result);

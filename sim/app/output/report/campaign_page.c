@@ -41,13 +41,15 @@ static bool find_report(const struct campaign_page *page, struct json_object *ro
 static void write_count(FILE *out, struct json_object *row, uint64_t runs) {
     uint64_t seeds = 0;
     json_number(json_member(row, "seeds"), &seeds);
-    fprintf(out, "<div class=\"count\"><b>%" PRIu64 "</b> seed%s", seeds, seeds == 1 ? "" : "s");
+    const char *status = json_member_text(row, "status");
+    const bool is_failed = status != nullptr && strcmp(status, "failed") == 0;
+    fputs("<div class=\"count\">", out);
+    if (is_failed && seeds == 0) fputs("found by a <b>search</b>", out);
+    else fprintf(out, "<b>%" PRIu64 "</b> seed%s", seeds, seeds == 1 ? "" : "s");
     if (runs > 0 && seeds > 0 && seeds <= runs)
         fprintf(out, "<div class=\"share\"><div style=\"width:%.1f%%\"></div></div>",
                 100.0 * (double)seeds / (double)runs);
     /* A verdict replaces the word "failed". It is optional. */
-    const char *status = json_member_text(row, "status");
-    const bool is_failed = status != nullptr && strcmp(status, "failed") == 0;
     write_text(out, "<p>", json_member(row, "verdict"), "</p>");
     if (!is_failed || json_member_text(row, "verdict") == nullptr)
         write_text(out, "<p>", json_member(row, "status"), "</p>");

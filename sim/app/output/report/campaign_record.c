@@ -8,8 +8,10 @@
 
 #include "app/output/claims_output.h"
 #include "app/output/differential_output.h"
-#include "app/output/finding_output.h"
-#include "app/output/summary_output.h"
+#include "app/output/finding_advice.h"
+#include "app/output/format.h"
+#include "app/output/text/finding_output.h"
+#include "app/output/text/summary_output.h"
 #include "base/common/encoding/json_reader.h"
 #include "base/os/path.h"
 
@@ -37,9 +39,10 @@ static void put_example(struct record *r, const char *signature) {
     const struct finding_row *e = finding_table_find(r->groups, signature);
     char report[PATH_MAX];
     if (e == nullptr) return;
-    json_put_string(&r->json, "verdict", e->verdict);
+    json_put_string(&r->json, "verdict", outcome_kind_name(e->kind));
     json_put_string(&r->json, "message", e->message);
-    json_put_string(&r->json, "cause", e->cause);
+    json_put_string(&r->json, "cause",
+                    e->violation != nullptr ? advice_cause(e->violation) : nullptr);
     json_put_string(&r->json, "again", e->again);
     if (e->report != nullptr && path_from(r->directory, e->report, report, sizeof report))
         json_put_string(&r->json, "report", report);
@@ -126,7 +129,7 @@ static void put_verdict(struct json_writer *w, const struct summary *s, const st
         output_line(
             out, v->notices[i].code == EXIT_PASSED ? "warning: " : "error: ", v->notices[i].text);
     claims_print_unchecked(out, &v->claims, false);
-    claims_print_notes(out, v);
+    claims_print_notes(out, v, printing.is_verbose);
     put_caveats(w, &b);
 }
 

@@ -80,8 +80,7 @@ static bool record_view(struct report_run *r, struct picture *picture, struct vi
     timeline_begin(view->timeline);
     /* A scenario that expects another violation has continued after this one. */
     const struct violation *v = &about->violation;
-    if (v->is_found)
-        view->timeline->end_step = about->step = v->harm.kind != HARM_NONE ? v->harm.step : v->step;
+    if (v->is_found) view->timeline->end_step = about->step = v->step;
     leave_gap(view->timeline, about->step, &about->violation);
     if (r->run.scenario != nullptr) {
         view->timeline->names = (struct operation_names){job_name_of, r->run.scenario};
@@ -135,6 +134,8 @@ static void add_options(const struct html_report *r, struct view *view) {
     }
     if (r->run.has_seed) text_add(&replay, " --seed %llu", (unsigned long long)r->run.run.seed);
     if (o->has_checks) repro_add_checks(&o->campaign, &replay);
+    repro_add_relaxations(o, &o->campaign.ignored, &replay);
+    shrink_add_known(&replay, r->run.run.known);
 }
 
 /* ---- the page ---- */
@@ -180,22 +181,15 @@ static bool read_shrunk(const char *text, struct scenario *scenario) {
 /* Replays the scenario with that implementation. */
 static bool record_scenario(const struct html_report *r, const struct scenario *scenario,
                             const struct node_impl *impl, struct view *view) {
-    struct report_run run = {.run = r->run.run, .is_lenient = impl != r->run.run.impl};
+    struct report_run run = {.run = r->run.run,
+                             .is_lenient = impl != r->run.run.impl,
+                             .search = r->run.search,
+                             .knows_end = true};
+    run.run.passes_warnings &= !run.is_lenient;
     run.run.scenario = scenario;
     run.run.seed = setup_seed(scenario);
     run.run.impl = impl;
     return record_view(&run, nullptr, view);
-}
-
-/* A replay knows nothing of the search for the harm, and takes the line `kept` for the user's choice of a rule. */
-static void copy_search(const struct signature *shrunk, struct report_about *about) {
-    struct violation *v = &about->violation;
-    if (shrunk == nullptr || !v->is_found || v->message != shrunk->violation.message) return;
-    const uint64_t step = v->harm.step;
-    v->needs_harm = shrunk->violation.needs_harm;
-    v->harm = shrunk->violation.harm;
-    v->harm.step = step;
-    snprintf(about->outcome, sizeof about->outcome, "%s %s", violation_verdict(v), about->check);
 }
 
 /* The example scenarios of the checks, named as in check_table. */
@@ -251,14 +245,14 @@ bool html_report_save(struct html_report *r, const char *path) {
     bool is_saved = false, is_shrunk = read_shrunk(r->shrunk.text, &scenario);
     if (is_shrunk && record_scenario(r, &scenario, impl, shrunk)) {
         set_replay(r->run.program, r->shrunk_file, shrunk);
-        copy_search(r->shrunk.failure, &shrunk->about);
+
         add_run(runs, &count, PAGE_SHRUNK, shrunk);
     }
     if (record_view(&r->run, r->picture, original)) {
         set_replay(r->run.program, r->run.file, original);
         add_options(r, original);
         original->about.is_of_finding = r->is_of_finding;
-        copy_search(r->shrunk.failure, &original->about);
+
         add_run(runs, &count, PAGE_ORIGINAL, original);
         const struct scenario *shortest = is_shrunk ? &scenario : r->run.run.scenario;
         const char *check = original->about.check;
@@ -287,7 +281,7 @@ static bool shrink_run(const struct report_run *run, struct shrink_result *resul
     if (!report_run_replay(&first, nullptr, &about)) return false;
     if (!about.has_failed) return true;
     input.budget = SHRINK_BUDGET;
-    input.harm = HARM_IS_SOUGHT;
+
     return shrink_and_save(&input, nullptr, result);
 }
 

@@ -7,12 +7,13 @@
 
 #include "app/output/backtrace_places.h"
 #include "app/output/finding_advice.h"
-#include "app/output/finding_output.h"
-#include "app/output/scenario_report.h"
+#include "app/output/text/finding_output.h"
 #include "base/os/os_error.h"
 #include "base/os/shared_memory.h"
 #include "check/describe/run_history.h"
-#include "search/triage/scenario_harm.h"
+#include "search/triage/later_failure.h"
+#include "search/triage/outcome_text.h"
+#include "search/triage/test.h"
 
 /* A cluster in its liveness phase always waits for something, but that explains only a stall. */
 static void take_violation(const struct violation *v, const struct description *description,
@@ -40,18 +41,30 @@ static void describe_choices(const struct job_result *result, struct report_abou
 
 static void describe_scenario(const struct job *job, const struct job_result *result,
                               struct report_about *about) {
-    struct batch_result batch = {.failure = result->has_failed ? result : nullptr};
-    struct scenario_report report = {.path = "", .job = job, .result = &batch};
     struct text text = text_begin(about->text, sizeof about->text);
     struct text outcome = text_begin(about->outcome, sizeof about->outcome);
     /* A violation may be what the scenario expects; it is what the report is about all the same. */
     if (about->check != nullptr) {
-        text_add(&outcome, "%s %s", violation_verdict(&about->violation), about->check);
+        text_add(&outcome, "%s %s", outcome_kind_name(outcome_kind_of(about->violation.message)),
+                 about->check);
         text_add(&text, "%s", result->play.violation.text);
         return;
     }
-    text_add(&outcome, "%s", scenario_outcome(batch.failure));
-    if (result->has_failed) scenario_explain(&report, &text);
+    text_add(&outcome, "%s", result->has_failed ? outcome_kind_name(result->outcome.kind) : "held");
+    if (result->has_died) text_add(&text, "%s", outcome_describe(&result->outcome).message);
+    else if (result->has_failed) scenario_explain(job, &result->play, &result->outcome, &text);
+}
+
+static void take_warnings(const struct report_run *r, struct report_about *about) {
+    about->warnings.list = r->result->passed;
+    known_drop_harmless(r->run.known, &about->warnings.list);
+    for (uint32_t i = 0; i < about->warnings.list.count; i++) {
+        const struct violation warning = cited_warning(&about->warnings, i);
+        about->warning_causes[i] = advice_cause(&warning);
+    }
+    if (r->result->has_failed)
+        snprintf(about->search, sizeof about->search, "%s",
+                 search_line_of(&r->result->outcome, &r->search).text);
 }
 
 static void describe_end(const struct job *job, const struct job_result *result,
@@ -85,25 +98,52 @@ static void cite_evidence(struct observer *self, const struct cluster *c,
         run_history_cite(&o->history, c, &o->run->result->outcome.result.violation);
 }
 
-bool report_run_replay(struct report_run *r, struct observer *observer,
-                       struct report_about *about) {
+/* If a crash is expected, the expectations are skipped, so that the report shows that crash. */
+static struct job job_of_report(const struct report_run *r) {
     struct job job = shrink_input_job(&r->run);
+    if (r->options != nullptr) job.named = r->options->campaign.named;
+    if (job.scenario != nullptr && !r->is_lenient && !job.passes_warnings &&
+        scenario_find(job.scenario, FORM_DEATH) == nullptr)
+        job.verdict = JOB_AS_WRITTEN;
+    return job;
+}
+
+static bool run_with_evidence(struct report_run *r, struct job job, struct observer *observer) {
     struct evidence_observer evidence = {{observe_evidence, observer}, .run = r};
     job.conclude = cite_evidence;
     job.observer = &evidence.observer;
-    job.machines = about->machines;
-    /* If a crash is expected, the expectations are skipped, so that the report shows that crash. */
-    if (job.scenario != nullptr && !r->is_lenient &&
-        scenario_find(job.scenario, FORM_DEATH) == nullptr)
-        job.verdict = JOB_AS_WRITTEN;
-    const bool has_harm = job.scenario != nullptr && about->violation.harm.kind != HARM_NONE;
-    if (has_harm) job = scenario_harm_job(&job, job.first);
-    if (has_harm) job.observer = observer;
+    return job_run_shared(&job, r->result);
+}
+
+/* The evidence of the first warning needs a run that ends there. */
+static bool find_first_warning(struct report_run *r, struct report_about *about) {
+    static struct job_result later;
+    if (r->run.scenario == nullptr ||
+        (r->knows_end && (!r->run.passes_warnings || about->warnings.first.is_found)))
+        return true;
+    struct job job = job_of_report(r);
+    job.passes_warnings = false;
+    job.screens_stalls = true;
+    if (!run_with_evidence(r, job, nullptr)) return false;
+    about->warnings.first = r->result->outcome.result.violation;
+    if (!r->knows_end && !r->run.passes_warnings &&
+        known_find(r->run.known, &r->result->outcome) == nullptr)
+        r->run.passes_warnings =
+            later_failure_follow(&job, r->result, r->run.known, nullptr, &later);
+    r->knows_end = true;
+    return true;
+}
+
+bool report_run_replay(struct report_run *r, struct observer *observer,
+                       struct report_about *about) {
     r->result = shared_memory_new(sizeof *r->result);
-    const bool is_played = r->result != nullptr && job_run_shared(&job, r->result);
-    if (is_played && !has_harm && job.scenario != nullptr) scenario_harm_add(&job, r->result);
-    if (is_played && !has_harm) describe_end(&job, r->result, about);
-    if (!is_played) os_error_print("replay the run");
+    bool is_played = r->result != nullptr && find_first_warning(r, about);
+    struct job job = job_of_report(r);
+    job.machines = about->machines;
+    is_played = is_played && run_with_evidence(r, job, observer);
+    if (is_played) describe_end(&job, r->result, about);
+    if (is_played) take_warnings(r, about);
+    else os_error_print("replay the run");
     shared_memory_free(r->result, sizeof *r->result);
     return is_played;
 }

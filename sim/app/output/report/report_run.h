@@ -4,6 +4,7 @@
 #define REPORT_RUN_H
 
 #include "reports/about.h"
+#include "search/campaign/finding_table.h"
 #include "search/campaign/job.h"
 #include "search/triage/common_options.h"
 #include "search/triage/shrink_progress.h"
@@ -18,6 +19,9 @@ struct report_run {
     bool may_shrink;         /* An HTML report also shows the shrunk failure. */
     bool
         has_kept_page; /* Set if nothing was written, because the HTML report at the path shows more. */
+    struct harm_search search; /* That of a suspect, if there was one. */
+    bool
+        knows_end; /* `run.passes_warnings` is decided. Otherwise the first replay decides it, as `raftsim replay` would. */
     /* Shared with the child that replays the run. An observer finds a scenario's current
      * statement in `play.statement`. It is valid only within report_run_replay(). */
     struct job_result *result;
@@ -25,7 +29,7 @@ struct report_run {
 
 /* Replays the run in a child process, and sets the outcome in `about`. The observer is called in the
  * child, so it must write to a file or to shared memory. Returns false, after printing why, if the
- * child cannot be started. If an earlier replay of a scenario has left a harm in `about`, this one continues to it. */
+ * child cannot be started.  */
 [[nodiscard]] bool report_run_replay(struct report_run *r, struct observer *observer,
                                      struct report_about *about);
 

@@ -6,11 +6,11 @@
 #include "check/rules/shadow_members.h"
 #include "check/rules/witness_search.h"
 
-/* A probe would be wasted on a violation that is not recorded, is ignored, or needs no harm. The model checker
+/* A probe would be wasted on a violation that is not recorded, is ignored, or is no early warning. The model checker
  * shares a result among states that differ in other nodes. */
 static bool is_wanted(const struct checks *k) {
     const struct findings *f = &k->found;
-    return f->latest != nullptr && f->latest->needs_harm &&
+    return f->latest != nullptr && message_warns_early(f->latest->message) &&
            !findings_ignore_latest(f, f->latest->check) && k->has_history && sees(k, SEES_LOG);
 }
 

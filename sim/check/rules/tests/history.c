@@ -33,7 +33,7 @@ static struct run {
     const struct check *awaited;
     const struct machine_impl *machine;
     bool has_model, passes_warning;
-    struct passed_warning passed;
+    struct passed_warnings passed;
     char creation[STATEMENT_SIZE];
     uint64_t read_count, watch_count;
     const char *refusal; /* Why the cluster or a node has not done what a statement says. */
@@ -163,7 +163,7 @@ static void begin(void) {
             checks_add_machine(checks, run.machine, run.has_model ? run.machine : nullptr, true));
     checks_reset(checks, run.enabled, config);
     if (run.awaited != nullptr) checks_await(checks, (enum check_id)(run.awaited - check_table));
-    if (run.passes_warning) checks_pass_warning(checks, &run.passed);
+    if (run.passes_warning) checks_pass_warnings(checks, &run.passed);
     puppet_direct(run.creation);
     checks_observe(checks, cluster, cluster_reset_manual(cluster, config));
     FOR_EACH_NODE (id, cluster_ids(cluster)) finish_event(id, true);
@@ -440,8 +440,10 @@ static void play(const char *statement) {
 }
 
 static void add_verdict(struct text *t) {
-    const struct violation *v = checks_violation(checks), *warning = &run.passed.violation;
-    if (warning->is_found) text_add(t, "after %s: ", message_signature(warning->message).text);
+    const struct violation *v = checks_violation(checks);
+    for (uint32_t i = 0; i < run.passed.count; i++)
+        text_add(t, "%s %s: ", run.passed.items[i].is_overtaken ? "with" : "after",
+                 message_signature(run.passed.items[i].message).text);
     if (v != nullptr) {
         violation_add_signature(t, v);
         text_add(t, ": %s", v->text);

@@ -28,7 +28,7 @@ static uint64_t comment(const char *lines, const struct violation *violation) {
     simulator.cluster->observer = &commenter.observer;
     scenario_play(&player, &simulator, &scenario, &options, &result);
     cr_assert_eq(result.outcome, PLAY_PASSED, "%s", result.text);
-    if (violation != nullptr) commenter_cite(&commenter, violation);
+    if (violation != nullptr) commenter_cite(&commenter, violation, &(struct cited_warnings){0});
     commenter_end(&commenter);
     simulator_free(&simulator);
     return result.steps;

@@ -2,6 +2,7 @@
 #include "notes.h"
 
 #include <inttypes.h>
+#include <limits.h>
 
 #include "base/common/text.h"
 #include "run/seed/capability.h"
@@ -42,7 +43,7 @@ static void note_ignored(struct verdict *v, const struct ignored *list) {
 }
 
 /* Most entries of a library's file are too rare for a short campaign. */
-static void note_unmatched(struct verdict *v, const struct known_list *list, bool names_all) {
+static void note_unmatched(struct verdict *v, const struct known_list *list) {
     constexpr int LISTED_MAX = 5;
     char lines[LIST_SIZE];
     struct text t = text_begin(lines, sizeof lines);
@@ -50,14 +51,16 @@ static void note_unmatched(struct verdict *v, const struct known_list *list, boo
     for (const struct known_entry *e = list->entries; e < list->entries + list->count; e++)
         if (e->count == 0 && e->line != 0) text_add(&t, "%s%u", count++ > 0 ? ", " : "", e->line);
     text_mark_cut(&t, "...");
-    if (count > LISTED_MAX && !names_all)
-        verdict_note(v, "no finding matched %zu lines (see -v) of %s", count, list->path);
-    else if (count > 0) verdict_note(v, "no finding matched line %s of %s", lines, list->path);
+    if (count == 0) return;
+    char text[LIST_SIZE + PATH_MAX + 40], brief[PATH_MAX + 80];
+    snprintf(text, sizeof text, "no finding matched line %s of %s", lines, list->path);
+    snprintf(brief, sizeof brief, "no finding matched %zu lines (see -v) of %s", count, list->path);
+    verdict_note_briefly(v, text, count > LISTED_MAX ? brief : nullptr);
 }
 
-void notes_add_options(struct verdict *v, const struct campaign *c, const struct known_list *known,
-                       bool names_all) {
-    if (known != nullptr && known->count > 0) note_unmatched(v, known, names_all);
+void notes_add_options(struct verdict *v, const struct campaign *c,
+                       const struct known_list *known) {
+    if (known != nullptr && known->count > 0) note_unmatched(v, known);
     note_disabled(v, c->enabled);
     note_ignored(v, &c->ignored);
 }
@@ -92,14 +95,15 @@ static void note_unrequired_progress(struct verdict *v, const struct campaign *c
 }
 
 /* Kinds with the same need share it. Those that the node rules out are the same in each of its campaigns. */
-static void note_kinds_off(struct verdict *v, const struct campaign_scope *scope, bool names_all) {
-    char names[LIST_SIZE];
-    struct text t = text_begin(names, sizeof names);
+static void write_kinds_off(const struct campaign_scope *scope, bool names_all,
+                            char note[LIST_SIZE]) {
+    struct text t = text_begin(note, LIST_SIZE);
     bool is_named[PROFILE_COUNT] = {0};
     for (int first = 0; first < PROFILE_COUNT; first++) {
         const struct kind_off *kind = &scope->kinds[first];
         if (kind->needs[0] == 0 || is_named[first] || !(kind->is_of_options || names_all)) continue;
-        text_add(&t, "%s%s", t.length > 0 ? "; " : "", profile_table[first].name);
+        text_add(&t, "%s%s",
+                 t.length > 0 ? "; " : "kinds of run that are off: ", profile_table[first].name);
         for (int i = first + 1; i < PROFILE_COUNT; i++) {
             if (strcmp(scope->kinds[i].needs, kind->needs) != 0) continue;
             text_add(&t, ", %s", profile_table[i].name);
@@ -107,7 +111,13 @@ static void note_kinds_off(struct verdict *v, const struct campaign_scope *scope
         }
         text_add(&t, " (only with %s)", kind->needs);
     }
-    if (t.length > 0) verdict_note(v, "kinds of run that are off: %s", names);
+}
+
+static void note_kinds_off(struct verdict *v, const struct campaign_scope *scope, bool is_lab) {
+    char text[LIST_SIZE], brief[LIST_SIZE];
+    write_kinds_off(scope, !is_lab, text);
+    write_kinds_off(scope, false, brief);
+    if (text[0] != 0) verdict_note_briefly(v, text, brief);
 }
 
 /* ---- counts ---- */
@@ -129,7 +139,7 @@ static void note_unexercised(struct verdict *v, const struct campaign *c,
 }
 
 /* A correct node may need an exemption in every case. */
-static void note_exemptions(struct verdict *v, const struct case_counts *counts, bool names_all) {
+static void note_exemptions(struct verdict *v, const struct case_counts *counts) {
     constexpr int CASES_MIN = 100;
     constexpr int PERCENT_MIN = 95;
     FOR_EACH_MESSAGE (m) {
@@ -137,12 +147,14 @@ static void note_exemptions(struct verdict *v, const struct case_counts *counts,
         const struct exempted_cases exempted =
             exemption_cases_of(&counts->exemptions, m, EFFECT_SAFE);
         if (cases < CASES_MIN || exempted.count * 100 < cases * PERCENT_MIN) continue;
-        char detail[LIST_SIZE] = " (see -v)";
-        if (names_all)
-            snprintf(detail, sizeof detail, ", most often by %s; see 'raftsim list exemptions'",
-                     exempted.most_used->name);
-        verdict_note(v, "the rule %s was exempted in nearly all of its %" PRIu64 " cases%s",
-                     message_signature(m).text, cases, detail);
+        char fact[200], text[LIST_SIZE], brief[LIST_SIZE];
+        snprintf(fact, sizeof fact,
+                 "the rule %s was exempted in nearly all of its %" PRIu64 " cases",
+                 message_signature(m).text, cases);
+        snprintf(text, sizeof text, "%s, most often by %s; see 'raftsim list exemptions'", fact,
+                 exempted.most_used->name);
+        snprintf(brief, sizeof brief, "%s (see -v)", fact);
+        verdict_note_briefly(v, text, brief);
     }
 }
 
@@ -182,13 +194,13 @@ static void note_incomplete_runs(struct verdict *v, const struct campaign_result
 }
 
 void notes_add_campaign(struct verdict *v, const struct campaign *c,
-                        const struct campaign_result *r, bool names_all) {
+                        const struct campaign_result *r) {
     note_unrequired_progress(v, c);
-    note_kinds_off(v, &r->scope, names_all && !c->is_lab);
+    note_kinds_off(v, &r->scope, c->is_lab);
     note_incomplete_runs(v, r);
     if (r->tally.runs > 0 && r->tally.failures == 0) note_unexercised(v, c, &r->tally);
     note_missed_aims(v, &r->tally);
-    if (!c->is_lab) note_exemptions(v, &r->tally.cases, names_all);
+    if (!c->is_lab) note_exemptions(v, &r->tally.cases);
     if (r->is_covered)
         verdict_note(v, "every coverage point was hit, and %u more seed%s added no coverage",
                      c->until_covered, plural(c->until_covered));

@@ -47,16 +47,16 @@ enum { TRIALS_MAX = 8 };
 
 static struct seen {
     size_t count;
-    struct batch_result results[TRIALS_MAX];
-    struct job_result failures[TRIALS_MAX];
+    struct job_result results[TRIALS_MAX];
 } seen;
 
-static void see(void *context, size_t trial, const struct batch_result *result) {
-    (void)context;
+static bool see(void *context, size_t trial, const struct job_result *result,
+                const struct observer *observer) {
+    (void)context, (void)observer;
     cr_assert_eq(trial, seen.count, "the results come in the order of the trials");
     seen.results[trial] = *result;
-    if (result->failure != NULL) seen.failures[trial] = *result->failure;
     seen.count++;
+    return true;
 }
 
 static void parse(const char *text, struct scenario *out) {
@@ -101,8 +101,8 @@ Test(batch, a_death_is_a_finding_with_its_statement) {
     }
     run(trials, DEATH_COUNT + 1, 2);
     for (int i = 0; i < DEATH_COUNT; i++) {
-        const struct job_result *r = &seen.failures[i];
-        cr_assert(seen.results[i].failure != NULL && r->has_died);
+        const struct job_result *r = &seen.results[i];
+        cr_assert(seen.results[i].has_failed && r->has_died);
         cr_expect_eq(r->play.statement, 2);
         cr_expect_eq(r->outcome.kind, deaths[i].kind);
         cr_expect_eq(r->outcome.signal, deaths[i].signal);
@@ -110,7 +110,7 @@ Test(batch, a_death_is_a_finding_with_its_statement) {
         cr_expect_eq(r->outcome.place.node, 1);
         cr_expect(strstr(r->outcome.assertion, deaths[i].assertion) != NULL);
     }
-    cr_expect_null(seen.results[DEATH_COUNT].failure, "a signal from outside is no finding");
+    cr_expect_not(seen.results[DEATH_COUNT].has_failed, "a signal from outside is no finding");
     cr_expect_eq(atomic_load(kills), 2);
     for (int i = 0; i <= DEATH_COUNT; i++) scenario_free(&scenarios[i]);
 }
@@ -129,10 +129,10 @@ Test(batch, expects_a_death) {
             .scenario = &scenarios[i], .impl = &impl, .first = 1, .last = 3, .hang_seconds = 30};
     }
     run(trials, 2, 1);
-    cr_expect_null(seen.results[0].failure);
+    cr_expect_not(seen.results[0].has_failed);
     cr_expect_eq(seen.results[0].runs, 3);
-    cr_assert_not_null(seen.results[1].failure);
-    cr_expect(!seen.failures[1].has_died && seen.failures[1].play.outcome == PLAY_UNMET);
+    cr_assert(seen.results[1].has_failed);
+    cr_expect(!seen.results[1].has_died && seen.results[1].play.outcome == PLAY_UNMET);
     for (int i = 0; i < 2; i++) scenario_free(&scenarios[i]);
 }
 
@@ -154,9 +154,9 @@ Test(batch, is_the_same_for_any_number_of_processes) {
     }
     run(trials, COUNT, 0);
     struct seen expected = seen;
-    cr_expect_null(expected.results[0].failure);
+    cr_expect_not(expected.results[0].has_failed);
     cr_expect_eq(expected.results[0].runs, SEEDS);
-    cr_assert_not_null(expected.results[1].failure);
+    cr_assert(expected.results[1].has_failed);
     cr_expect_lt(expected.results[1].runs, SEEDS);
     for (uint32_t workers = 1; workers <= 4; workers++) {
         run(trials, COUNT, workers);
@@ -164,8 +164,8 @@ Test(batch, is_the_same_for_any_number_of_processes) {
             cr_expect_eq(seen.results[i].runs, expected.results[i].runs);
             cr_expect_eq(seen.results[i].steps, expected.results[i].steps);
             cr_expect_eq(seen.results[i].clock_us, expected.results[i].clock_us);
-            cr_expect_eq(seen.failures[i].seed, expected.failures[i].seed);
-            cr_expect_eq(seen.failures[i].play.digest, expected.failures[i].play.digest);
+            cr_expect_eq(seen.results[i].seed, expected.results[i].seed);
+            cr_expect_eq(seen.results[i].play.digest, expected.results[i].play.digest);
         }
     }
     for (int i = 0; i < COUNT; i++) scenario_free(&scenarios[i]);
@@ -190,6 +190,6 @@ Test(batch, judges_by_the_checks_alone) {
         trials[i].hang_seconds = 30;
     }
     run(trials, 4, 1);
-    for (int i = 0; i < 4; i++) cr_expect_eq(seen.results[i].failure == NULL, passes[i], "%d", i);
+    for (int i = 0; i < 4; i++) cr_expect_eq(!seen.results[i].has_failed, passes[i], "%d", i);
     scenario_free(&s);
 }

@@ -19,7 +19,8 @@ static enum node_test_verdict run_test(const char *name, const struct node_impl 
     cr_assert_not_null(source->name, "no test %s", name);
     const struct embedded_text sources[] = {*source, {0}};
     const struct subject node = {.impl = impl, .must_be_tested = true};
-    cr_assert(node_tests_run(sources, &node, 1, keep_verdict, &verdict));
+    cr_assert(
+        node_tests_run(sources, &node, &(struct campaign){.workers = 1}, keep_verdict, &verdict));
     return verdict;
 }
 

@@ -28,6 +28,7 @@ struct shrinker {
     struct scenario scenario;       /* The best so far. Its texts and items only grow. */
     struct signature failure;       /* Every accepted candidate fails with this signature. */
     struct signature final;         /* The failure of the result of shrink_run(); may be empty. */
+    struct cited_warnings warnings; /* Those before that failure. */
     struct description description; /* The cluster at that failure; annotate.c writes it. */
     /* The faults of the original scenario (fault_summary.h). The caller may add those of the run
      * from which it was recorded. */

@@ -14,18 +14,16 @@
 #include "search/campaign/crash_trap.h"
 #include "search/campaign/known.h"
 
-static void add_warning(struct signature *f, const struct passed_warning *warning) {
-    if (warning == nullptr || !warning->violation.is_found) return;
-    struct text name = text_begin(f->warning, sizeof f->warning);
-    violation_add_signature(&name, &warning->violation);
-    f->warning_circumstances = warning->circumstances;
+static void add_warnings(struct signature *f, const struct passed_warnings *warnings) {
+    if (warnings != nullptr && warnings->count <= PASSED_WARNINGS_MAX) f->warnings = *warnings;
 }
 
 struct signature signature_of_death(int signal_number, const struct crash *crash,
                                     const struct cluster_place *place,
-                                    const struct passed_warning *warning) {
+                                    const struct passed_warnings *warnings) {
     struct signature f = {.is_found = true, .signal_number = signal_number, .crash = *crash};
-    add_warning(&f, warning);
+    add_warnings(&f, warnings);
+    f.step = place != nullptr ? place->step : 0;
     if (place != nullptr)
         f.circumstances = circumstances_of_death(&place->circumstances, place->node);
     struct text t = text_begin(f.sentence, sizeof f.sentence);
@@ -43,9 +41,10 @@ struct signature signature_of(const struct simulator *s, const struct violation 
                               int signal_number, const struct crash *crash) {
     struct signature f = {.is_found = violation->is_found};
     if (signal_number != 0)
-        return signature_of_death(signal_number, crash, s->cluster->place, s->warning);
+        return signature_of_death(signal_number, crash, s->cluster->place, s->warnings);
     if (!f.is_found) return f;
-    add_warning(&f, s->warning);
+    add_warnings(&f, s->warnings);
+    f.step = violation->step;
     f.check = violation->check;
     f.violation = *violation;
     f.circumstances = circumstances_of(&s->cluster->circumstances, violation);
@@ -83,31 +82,27 @@ static struct outcome outcome_of_death(const struct signature *f) {
     return death;
 }
 
-struct harm signature_as_harm(const struct signature *f, uint64_t step) {
-    struct outcome outcome = {.kind =
-                                  f->check == CHECK_PROGRESS ? OUTCOME_STALLED : OUTCOME_VIOLATED,
-                              .result.violation = f->violation};
-    if (f->signal_number != 0) outcome = outcome_of_death(f);
-    outcome.result.steps = step;
-    struct harm harm = outcome_as_harm(&outcome);
-    memcpy(harm.text, f->sentence, sizeof harm.text);
-    return harm;
+enum harm signature_harm(const struct signature *f) {
+    const struct outcome outcome =
+        f->signal_number != 0 ? outcome_of_death(f)
+                              : (struct outcome){.kind = outcome_kind_of(f->violation.message),
+                                                 .result.violation = f->violation};
+    return outcome_harm(&outcome);
 }
 
-char *signature_write_test(const struct signature *f, const struct scenario *s) {
+char *signature_write_test(const struct signature *f, const struct passed_warnings *warnings,
+                           const struct kept_origin *origin, const struct scenario *s) {
     char name[OUTCOME_SIGNATURE_MAX];
-    if (f->warning[0] != 0) return kept_test_text(s, f->warning);
-    if (f->signal_number == 0) return kept_test_text(s, f->name);
+    if (f->signal_number == 0) return kept_test_text(s, f->name, warnings, origin);
     const struct outcome death = outcome_of_death(f);
     outcome_signature(&death, name);
-    return kept_test_text(s, name);
+    return kept_test_text(s, name, warnings, origin);
 }
 
 bool signature_is_known(const struct signature *f, const struct known_list *known) {
     if (known == nullptr) return false;
-    if (f->warning[0] != 0 &&
-        known_find_signature(known, f->warning, &f->warning_circumstances) != nullptr)
-        return true;
+    for (uint32_t i = 0; i < f->warnings.count; i++)
+        if (known_ends_run(known, &f->warnings.items[i])) return true;
     if (f->signal_number == 0)
         return known_find_signature(known, f->name, &f->circumstances) != nullptr;
     const struct outcome death = outcome_of_death(f);
@@ -115,9 +110,10 @@ bool signature_is_known(const struct signature *f, const struct known_list *know
 }
 
 bool signature_matches(const struct signature *a, const struct signature *b) {
-    if (!a->is_found || !b->is_found || strcmp(a->warning, b->warning) != 0) return false;
-    if (signature_is_known(a, b->known)) return false;
-    if (b->least_harm != HARM_NONE) return (int)signature_as_harm(a, 0).kind >= b->least_harm;
+    if (!a->is_found || !b->is_found || signature_is_known(a, b->known)) return false;
+    if (b->least_harm != HARM_NONE)
+        return passed_warnings_have(&a->warnings, b->after) && !a->warnings.items[0].is_overtaken &&
+               signature_harm(a) >= b->least_harm;
     if (a->signal_number != b->signal_number) return false;
     if (a->signal_number != 0)
         return strcmp(a->crash.site, b->crash.site) == 0 && a->crash.position == b->crash.position;

@@ -91,7 +91,7 @@ static void execute(void *context) {
     t->place = (struct cluster_place){0};
     s->place = s->cluster->place = &t->place;
     s->skips_liveness = t->skips_liveness;
-    s->warning = t->passes_warning ? &t->warning : nullptr;
+    s->warnings = t->passes_warnings ? &t->warnings : nullptr;
     t->has_begun = true;
     t->failure = signature_of(s, t->run(s, t->data), 0, nullptr);
     t->events = s->cluster->events;
@@ -104,7 +104,7 @@ static void execute(void *context) {
 
 static void record_death(struct trial *t, int signal_number, const struct crash *crash) {
     t->failure = signature_of_death(signal_number, crash, &t->place,
-                                    t->passes_warning ? &t->warning : nullptr);
+                                    t->passes_warnings ? &t->warnings : nullptr);
     t->events = t->steps = t->place.step;
 }
 
@@ -112,11 +112,11 @@ static void run_here(struct simulator *s, struct trial *t, const struct signatur
     struct crash crash;
     struct execution e = {t, s};
     struct cluster_place *place = s->place;
-    struct passed_warning *warning = s->warning;
+    struct passed_warnings *warnings = s->warnings;
     int signal_number = signature_trap(wanted, s, execute, &e, HANG_SECONDS, &crash);
     s->events_max = nullptr;
     s->skips_liveness = false;
-    s->warning = warning;
+    s->warnings = warnings;
     s->place = s->cluster->place = place;
     if (signal_number != 0) record_death(t, signal_number, &crash);
 }
@@ -177,7 +177,7 @@ static bool prepare_next(void *context, void *state) {
     struct trial *t = state;
     t->run = s->series->run;
     t->screens_stalls = s->trials->simulator->screens_stalls;
-    t->passes_warning = s->trials->simulator->warning != nullptr;
+    t->passes_warnings = s->trials->simulator->warnings != nullptr;
     while (s->next < s->end && !is_over(s)) {
         t->index = s->next++;
         t->events_max = events_max_of(s->series);

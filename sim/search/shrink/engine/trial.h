@@ -26,7 +26,7 @@ struct trial {
     /* Runs the candidate, and returns its violation, which may be empty. It may be repeated. */
     const struct violation *(*run)(struct simulator *s, void *data);
     bool screens_stalls, skips_liveness; /* These are as in struct simulator. */
-    bool passes_warning;                 /* The run continues past its first early warning. */
+    bool passes_warnings;                /* The run continues past early warnings. */
     _Atomic uint64_t events_max;         /* The run is abandoned there; 0 cancels it. */
 
     bool has_new_worker; /* No other trial has run in its process. */
@@ -34,7 +34,7 @@ struct trial {
     struct signature failure;
     uint64_t events, steps;     /* If a node has died, both are the steps up to then. */
     struct cluster_place place; /* The last call of a node. */
-    struct passed_warning warning;
+    struct passed_warnings warnings;
     max_align_t data[];
 };
 

@@ -11,6 +11,7 @@
 #include "fault_summary.h"
 #include "run/scenario/commenter.h"
 #include "run/seed/violation_logs.h"
+#include "search/campaign/known.h"
 #include "search/shrink/passes/simplify_commands.h"
 
 /* ---- names of nodes ---- */
@@ -328,23 +329,23 @@ static void describe_failure(struct shrinker *k, const struct history_observer *
                          sizeof d->logs);
 }
 
-/* A finding keeps the signature and the evidence of its early warning, so it is described by a replay that ends there. */
-static void replay_to_warning(struct shrinker *k) {
+/* The evidence of a warning describes the cluster of its step, so it needs a replay that ends there. */
+static struct violation replay_to_warning(struct shrinker *k) {
     struct history_observer history = {.observer.observe = observe_history};
-    struct passed_warning *warning = k->simulator->warning;
+    struct passed_warnings *warnings = k->simulator->warnings;
     guarantee_set broken;
-    k->simulator->warning = nullptr;
-    k->simulator->cluster->observer = log_history_begin(&history.lines, &history.observer);
-    k->final = shrink_replay(k, &broken);
+    k->simulator->warnings = nullptr;
+    k->simulator->cluster->observer = &history.observer;
+    struct violation warning = shrink_replay(k, &broken).violation;
     k->simulator->cluster->observer = nullptr;
-    k->simulator->warning = warning;
-    run_history_cite(&history.run, k->simulator->cluster, &k->final.violation);
-    describe_failure(k, &history);
+    k->simulator->warnings = warnings;
+    run_history_cite(&history.run, k->simulator->cluster, &warning);
+    return warning;
 }
 
 bool annotate_scenario(struct shrinker *k, bool is_minimal) {
-    const bool has_harm = k->simulator->warning != nullptr;
-    if (has_harm) replay_to_warning(k);
+    k->warnings.first =
+        k->simulator->warnings != nullptr ? replay_to_warning(k) : (struct violation){0};
     struct commenter commenter;
     struct fault_summary faults;
     struct history_observer history = {.observer.observe = observe_history};
@@ -357,21 +358,15 @@ bool annotate_scenario(struct shrinker *k, bool is_minimal) {
     guarantee_set broken;
     struct signature failure = shrink_replay(k, &broken);
     k->simulator->cluster->observer = nullptr;
-    const bool follows_warning =
-        has_harm && failure.is_found && strcmp(failure.warning, k->final.name) == 0;
-    if (follows_warning) {
-        k->final.violation.harm = signature_as_harm(&failure, k->simulator->cluster->steps);
-        failure = k->final;
-    } else {
-        run_history_cite(&history.run, k->simulator->cluster, &failure.violation);
-        k->final = failure;
-        describe_failure(k, &history);
-    }
-    commenter_cite(&commenter, &failure.violation);
+    run_history_cite(&history.run, k->simulator->cluster, &failure.violation);
+    k->final = failure;
+    k->warnings.list = failure.warnings;
+    known_drop_harmless(k->failure.known, &k->warnings.list);
+    describe_failure(k, &history);
+    commenter_cite(&commenter, &failure.violation, &k->warnings);
     commenter_end(&commenter);
     fault_summary_end(&faults, k->simulator->cluster);
-    if ((broken & ~k->broken) != 0 || (has_harm && failure.violation.harm.kind == HARM_NONE))
-        return false;
+    if ((broken & ~k->broken) != 0) return false;
     if (!failure.is_found) return true; /* A node that is not deterministic may hold now. */
     add_head(s, failure.sentence,
              failure.signal_number != 0 ? nullptr : check_table[failure.check].section);

@@ -207,11 +207,11 @@ static size_t find_read(const struct scenario *s, const struct violation *v) {
 bool continuation_search(struct shrinker *k, struct simulator *simulator,
                          const struct scenario *run, const struct signature *wanted,
                          struct budget *budget, struct scenario *out) {
-    struct passed_warning *warning = simulator->warning;
+    struct passed_warnings *warnings = simulator->warnings;
     struct recording r;
-    simulator->warning = nullptr;
+    simulator->warnings = nullptr;
     recording_with_names(simulator, run, &r);
-    simulator->warning = warning;
+    simulator->warnings = warnings;
     struct continuation p = make_plan(simulator->cluster, &r.failure.violation, &r.scenario);
     const bool has_ended = scenario_find(&r.scenario, FORM_LIVENESS) != nullptr;
     drop_repeated_times(&r.scenario);

@@ -1,17 +1,15 @@
-/* harm_search.h - looks for a run in which the early warning of the input leads to harm.
+/* harm_search.h - looks for a graver failure in runs that have the early warning of the input.
  *
  *     the input, continued --> its witness, elected --> further seeds
  *
- * Each run continues past its first early warning, with only the rules that assume no design. Its failure is a harm
- * only if that warning has the signature of the input. A stall is kept while the search continues for a violation.
- * The search has a budget of work of its own, so its result depends neither on the machine nor on shrinking. */
+ * Each run continues past its early warnings. A stall is kept while the search continues for a violation or a crash.
+ * The search has a budget of work, so its result does not depend on the machine. */
 #ifndef HARM_SEARCH_H
 #define HARM_SEARCH_H
 
 #include "search/shrink/shrink_session.h"
 
-/* Does what the input's member `harm` asks for, and writes the result to the state. If it returns true, the run with the harm
- * has replaced the session's input, its failure and the recording, and all later runs continue past their warning. */
-bool harm_search_run(struct session *a, struct recording *recorded);
+/* Publishes the recording of the best run, if there is one, and writes `harm` of the state. Frees the scenario of the input's recording. */
+void harm_search_run(struct session *a, struct recording *recorded);
 
 #endif
