@@ -135,9 +135,8 @@ static bool has_fault(const struct scenario *s, const struct cluster_config *con
 /* A later build of the node may lack an option, or some of its values. */
 static bool apply_recorded_options(const struct kept_search *k, const struct kept_origin *origin,
                                    struct campaign *c) {
-
     char words[sizeof origin->options];
-    struct campaign read = {0};
+    struct campaign read = {.request = c->request}; /* The record has only the unusual options. */
     if (origin->options[0] == 0) return true;
     if (!k->read_options(memcpy(words, origin->options, sizeof words), &read)) return false;
     const struct profile_request *r = &read.request;

@@ -28,6 +28,7 @@ def test_it_is_saved_and_reproduced(sim, campaign):
     sim.still_fails(f"{shlex.quote(finding['scenario'])} --node sample/sample.server")
     out = sim.run(f"{campaign} --no-shrink --keep-going", 1).out
     assert "2 passed, 1 failed" in out and "commits by a quorum" not in out and "fails in its trial (seed 0)" in out
+    assert out.lstrip().splitlines()[1].startswith("  this run had no faults")
 
 
 def test_it_can_be_known_also_to_a_merge(sim, campaign):

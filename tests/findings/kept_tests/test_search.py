@@ -104,3 +104,37 @@ def test_the_first_finding_of_each_mutant_fails_until_the_fix(sim, is_all):
     assert count >= 0.9 * len(mutants)
     sim.still_fails("kept")
     assert f"{count} passed, 0 failed (" in sim.run("replay kept --node hosted:raft --warnings-as-errors").out
+
+
+def test_a_finding_records_its_campaign(sim):
+    finding = sim.json("run --node hosted:P01 --nodes 3 --steps 200 --seeds 11..60 --check all,promise-durable", 1).finding
+    line = re.search(r'(?m)^kept from (\S+) seeds (\d+) with "(.*)"$', finding["scenario_text"])
+    assert (line[1], int(line[2])) == (finding["profile"], finding["seed"] - 10)
+    assert "--nodes 3" in line[3] and "--steps 200" in line[3]
+
+
+def test_the_campaigns_of_a_test_have_its_recorded_seeds_and_options(sim):
+    """The node fails only in a cluster of seven, which no default campaign has."""
+    sim.build("panics_if", "seven.so", "-UCONDITION '-DCONDITION=__builtin_popcountll(config->voters)==7'")
+    write_test("plain.scn", "panic/panicked/bug", 'kept from calm seeds 4 with "--steps 50"\nelect n1')
+    write_test("seven.scn", "panic/panicked/bug", 'kept from calm seeds 4 with "--nodes 7 --steps 50"\nelect n1')
+    assert sim.json("replay plain.scn --node ./seven.so").records("scenario")[0]["campaign_seeds"] == 300 + 3 * 4
+    assert "of a campaign fails with panic/panicked/bug" in sim.run("replay seven.scn --node ./seven.so", 1).out
+
+
+@pytest.mark.parametrize("options", ["--steps 50", "--nodes 3", "--profile calm", "--set batch-max=1"])
+def test_each_recorded_option_works_alone(sim, options):
+    write_test("kept.scn", VOTE, f'kept from calm seeds 1 with "{options}"\nrun 1ms')
+    assert "of a campaign fails with" in sim.run("replay kept.scn --node hosted:P01", 3).out
+
+
+@pytest.mark.parametrize("line", ["kept from lunar seeds 4", 'kept from calm seeds 4 with "--nodes 999"'])
+def test_a_test_with_an_invalid_record_is_undecided(sim, line):
+    write_test("kept.scn", VOTE, f"{line}\nelect n1")
+    assert "correct or delete that line" in sim.run("replay kept.scn --node hosted:raft", 3).out
+
+
+def test_a_crash_is_cited_at_its_own_step(sim):
+    sim.build("panics_if", "dies.so", "-UCONDITION '-DCONDITION=n->role==HOST_LEADER&&(abort(),0)'")
+    finding = sim.json("run --node ./dies.so --nodes 3 --profile calm", 1).finding
+    assert sim.json(f"replay {finding['scenario']} --expect pass", 1).records("scenario")[0]["steps"] == finding["step"]
