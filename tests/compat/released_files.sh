@@ -17,7 +17,8 @@ for release in ab5d47ce dabf38cc 2429cd91 5884eeef e3e6a047 b1f9f759 3ba52132 3a
 
     # This entry has a condition, and a rate that --update-rates wrote. It accepts the bug of P07, and not another with its signature.
     set -- --seeds 1..50 --check vote-once --no-shrink --known "$released/$release/known.txt"
-    expect_json 0 'summary.known > 0' run --node hosted:P07 "$@"
+    # The test of the condition shrinks runs, which takes seconds. The entries between the first and the last differ only in their rates.
+    if is_full || [ $release = ab5d47ce ] || [ $release = 97df766b ]; then expect_json 0 'summary.known > 0' run --node hosted:P07 "$@"; fi
     expect 1 "needs 'install'" run --node hosted:E03 "$@"
 done
 

@@ -172,3 +172,9 @@ def test_a_kept_test_fails_while_its_warning_exists(sim):
     (sim.work / "idle.scn").write_text("".join(re.findall(r"(?m)^(?:kept|cluster|mode|expect).*\n", text)))
     assert "of a campaign fails with vote-once/" in sim.run("replay idle.scn --node hosted:P02", 3).out
     sim.run("replay idle.scn kept.scn --node hosted:raft")
+
+
+def test_shrink_writes_an_ignored_warning_into_its_scenario(sim):
+    warning = "vote-once/second-vote-sent"
+    out = sim.run(f"shrink second_vote.scn --node hosted:P02 --ignore {warning}").out
+    assert f"\nignore {warning}\n" in out and f'kept after "{warning}' not in out and 'kept "election-safety/' in out

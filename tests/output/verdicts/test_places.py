@@ -170,6 +170,12 @@ def test_a_known_finding_of_the_idle_test_is_accepted(sim):
     assert "a known finding has ended the test of an idle cluster" in sim.run("check-node ./dies_when_idle.so --known known.txt").text
 
 
+def test_a_failure_of_a_benchmark_that_does_not_repeat_is_nondeterminism(sim, nodes_may_write):
+    sim.build("dies_of_streak", "dies_once.so", "-include stdio.h -UFAILURE '-DFAILURE=if (!remove(\"once\")) abort()'")
+    sim.shell(ONCE)
+    assert "and passed when it was run again" in sim.run("check-node ./dies_once.so -j 1", 4).err
+
+
 def test_a_known_finding_of_a_benchmark_is_accepted(sim):
     Path("known.txt").write_text("commit-quorum/* | It commits alone.\n")
     assert re.search(r"0 failed, [1-9]\d* known", sim.run("check-node ./commits_alone.so --known known.txt").out)
