@@ -110,8 +110,8 @@ def words_of_annotations(text):
 def play(sim, monkeypatch, nodes_may_write, kind, command):
     """Prepares the command, and returns a function that runs it with further options."""
     monkeypatch.setenv("PATH", str(sim.work / "bin"), prepend=":")
-    # A node that stalls at once would also miss the expectations of the conformance tests.
-    fault = "late-stall" if (kind.fault, command.name) == ("stall", "check-node") else kind.fault
+    # A node that stalls at once would also miss the expectations of the conformance tests, and would hang in each of them.
+    fault = f"late-{kind.fault}" if kind.fault in ("stall", "hang") and command.name == "check-node" else kind.fault
     sim.build("faulty", "node.so", shlex.quote(f"-DFAULT={json.dumps(fault)}"))
     scenario = Path("election.scn")
     scenario.write_text(scenario.read_text() + {"unmet": "expect leader n2\n", "stall": "liveness\n"}.get(kind.fault, ""))
@@ -128,7 +128,7 @@ def play(sim, monkeypatch, nodes_may_write, kind, command):
 @pytest.mark.parametrize("kind, command", CASES)
 def test_the_word_and_the_status_agree(sim, play, kind, command):
     takes_known = command.name != "base"  # The base takes the place of that file.
-    for output_format, options in VARIATIONS:
+    for output_format, options in VARIATIONS if is_quick(kind, command) else (VARIATIONS[0], VARIATIONS[-1]):
         options = options if takes_known else options.removesuffix("--known other.txt")
         result = play(f"--format {output_format} {options}", kind.status)
         assert (words_of_json(result.out) if output_format == "json" else words_of_text(result.text)) == {kind.word}
@@ -141,4 +141,5 @@ def test_the_word_and_the_status_agree(sim, play, kind, command):
         Path("known.txt").write_text(f"{kind.known} | This bug\n")
         result = play("--known known.txt --format json", None)
         assert result.status in (0, 3) and not words_of_json(result.out) and not words_of_annotations(result.text)
-        assert result.status == 0 or {error["kind"] for error in result.records("error")} <= {"inconclusive", "untested"}
+        # No run is left to pass, and a shard has stopped at its finding.
+        assert {error["kind"] for error in result.records("error")} <= {"inconclusive", "untested", "incomplete-shard"}

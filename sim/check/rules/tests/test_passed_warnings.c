@@ -1,4 +1,5 @@
 /* test_passed_warnings.c - a run that looks for a harm continues past its first early warning. */
+#include "check/rules/findings.h"
 #include "pairs.h"
 
 /* clang-format off */
@@ -38,6 +39,11 @@ static const struct pairs passed_warnings[] = {
      "[pass a warning|]; level 2; elect n1 by n13; n3: vote n3, leader"},
     {"Of two warnings in one step, that of the earlier check counts.", FEW_VOTES LEGAL, "after commit-quorum/too-few-copies: " LEGAL,
      "pass a warning; level 2; [n1: term 1, vote n1, leader, append 1, commit 1|elect n1; n1: append 1, store; n1: commit 1, vote n2]"},
+    {"A later warning in the step of the failure is a symptom, and is not listed.",
+     CHANGED "leader-append-only", "with commit-quorum/too-few-copies: leader-append-only",
+     "pass a warning; level 2; elect n1; n1: append 1, store; [n3: vote n2|]; n1: truncate 0, append 1 c1, commit 1"},
+    {"No warning is listed after one that has misled the rules.", "after monotonic/term-decreased: " LEGAL, CHANGED LEGAL,
+     "pass a warning; level 2; n3: term 2; [n3: term 1|]; n2: term 1, vote n1; n2: vote n3"},
     {"An ignored rule of the paper still makes the rules lose track.", CHANGED "lost track", CHANGED "leader-append-only",
      "pass a warning; [ignore leader-append-only/log-truncated|]; level 2; elect n1; n1: append 1, store; n3: vote n2; n1: truncate 0"},
     {"No probe looks for an electable node after a warning, or if that rule is ignored.",
@@ -48,3 +54,21 @@ static const struct pairs passed_warnings[] = {
 /* clang-format on */
 
 TEST_PAIRS(passed_warnings, passed_warnings)
+
+Test(passed_warnings, the_list_keeps_the_first_ones_once_it_is_full) {
+    static struct findings found;
+    static struct passed_warnings list;
+    enum message_id reported[MESSAGE_COUNT];
+    uint32_t count = 0;
+    found = (struct findings){.enabled = CHECK_ALL, .passed = &list};
+    FOR_EACH_MESSAGE (m) {
+        if (!message_warns_early(m) || !ignored_keeps_rules(m) || !ignored_allows(m)) continue;
+        reported[count++] = m;
+        found.pending = (struct violation){
+            .is_found = true, .check = message_table[m].check, .message = m, .step = count};
+        findings_settle(&found);
+    }
+    cr_assert_gt(count, PASSED_WARNINGS_MAX);
+    cr_assert_eq(list.count, PASSED_WARNINGS_MAX);
+    for (uint32_t i = 0; i < list.count; i++) cr_expect_eq(list.items[i].message, reported[i]);
+}
