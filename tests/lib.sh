@@ -129,7 +129,7 @@ still_fails() {
     fi
 }
 
-# all_checks - prints the value of --check that names every check. An early warning is then a violation, without a search for its harm.
+# all_checks - prints the value of --check that names every check. An early warning then gives status 1, without a search for its harm.
 all_checks() { "$raftsim" list checks | cut -d ' ' -f 1 | paste -sd ,; }
 
 # search LAST CONDITION OPTION... - some finding of the seeds up to LAST meets the jq condition. The seeds run in growing batches, with

@@ -1,6 +1,6 @@
 #!/bin/sh
 # build.sh RAFTSIM DIR [--NAME[=VALUE]]... - builds the solution in DIR, and prints the options with which `raftsim run` tests it.
-# `raftsim lab` calls it, and shows the lines "step: TEXT" as its progress (sim/app/session/build_script.h).
+# `raftsim lab` calls it, and shows the lines "step: TEXT" as its progress (sim/app/cli/build_script.h).
 set -eu
 lab=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 

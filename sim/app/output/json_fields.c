@@ -161,7 +161,7 @@ static const struct field kinds_rows[] = {
     {"known-scenario", "the scenario of a known finding fails in another way (exit 1 or 3), or has "
                        "a fault that the node rules out (0)"},
     {"known-conditions", "exit 1: an accepted run lacks the conditions of its entry once it is "
-                         "shrunk; exit 0: merge has no shrunk run with which to test them"},
+                         "shrunk; exit 3: there is no shrunk run with which to test them"},
     {"stale-entry",
      "exit 0, or 2 with --warnings-as-errors: that scenario passes, or no longer applies"},
     {"saved-failure",
